@@ -423,6 +423,13 @@ groups:
         annotations:
           summary: Events of a ledger on {{ $labels.job }} could not be delivered to its webhook for half an hour. No event is lost, and Coffer keeps retrying.
           action: To see which webhook it is, run coffer alarm list. Ask the developers of the receiving application to fix it.
+      - alert: CofferWebhookStopped
+        expr: max by (job) (coffer_alarm{type="webhook_stopped"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A webhook of {{ $labels.job }} has stopped, because the key or the person that it belongs to has lost access. Its events wait.
+          action: To see which webhook it is, run coffer alarm list. Hand it to another key, or remove it. See docs/build/events.md.
       - alert: CofferVoterMissing
         expr: max by (job) (coffer_alarm{type="voter_missing"}) > 0
         for: 5m

@@ -38,5 +38,9 @@ func replaceOwnKey(ctx *fsm.Context, c NewKey) (Key, error) {
 	}
 	c.Scopes = old.Scopes
 	c.ExpiresAt = old.ExpiresAt
-	return AddKey(ctx, c, Key{})
+	made, err := AddKey(ctx, c, Key{})
+	if err != nil {
+		return Key{}, err
+	}
+	return made, KeyReplaced.Fire(ctx, Replacement{Old: old, New: made})
 }

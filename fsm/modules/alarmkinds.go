@@ -130,6 +130,10 @@ var AlarmKinds = []AlarmKind{
 		Meaning: "Events of a ledger could not be delivered to its webhook for half an hour. No event is lost, and Coffer keeps retrying.",
 		Remedy:  "Ask the developers of the receiving application to fix it. Coffer then delivers the queued events with the next retry, or at once if they call the webhook's resend route. If the webhook is no longer needed, remove it.",
 	}, {
+		Name: WebhookStopped, Page: "build/events.md#when-its-key-is-revoked",
+		Meaning: "A webhook has stopped, because the key or the person that it belongs to has lost access. Its events wait.",
+		Remedy:  "Find out whether the receiver should still get events. For a ledger, see its host with `coffer ledger webhook list LEDGER`, then run `coffer ledger webhook hand-over LEDGER ID --key KEY` or `coffer ledger webhook remove LEDGER ID`. For a payment API, ask the customer to set the webhook's URL again, or to remove the webhook.",
+	}, {
 		Name: RecallWaits, Page: "back-office/unmatched-lines.md#recalls",
 		Meaning: "The bank has recalled (taken back) an incoming payment, or a debit looks like such a recall, and it is not booked yet. Until it is, the amount may be blocked on the customer's account.",
 		Remedy:  "Open the unmatched line under Reconciliation in the console. If the line may be a duplicate of an earlier recall, or no recall at all, ask the bank first. Dismiss a duplicate, and book any other debit as what it is. For a real recall, debit the customer who got the payment, or book the line as a charge (your own expense) if you bear the loss.",

@@ -16,7 +16,7 @@ import (
 var standing = []func(store.Reader) []fsm.Alarm{
 	rateAlarms, exportAlarms, leftOutAlarms, payoutAlarms, recallAlarms, addressAlarms, withdrawnAlarms, overdueAlarms,
 	disagreementAlarms, overduePayoutAlarms, screening.Alarms, link.Alarms, risk.Alarms, plannedAlarms, webhook.Alarms,
-	hotwallet.Alarms,
+	hotwallet.Alarms, stoppedWebhookAlarms,
 }
 
 // Alarms returns every alarm that an operator has to look at: first the stored alarms, then those derived from the state.

@@ -78,7 +78,7 @@ var takesOne = map[string][]string{
 		"alarm list", "approval list", "approval show", "archive list", "audit export", "audit list", "audit policy", "backup create", "backup inspect", "backup key",
 		"backup salvage", "backup status", "backup verify", "books balance-sheet", "books income-statement", "books journal", "books periods", "books proof",
 		"books safeguarding", "books statement", "books trial-balance", "check", "cluster members", "cluster status", "config check", "keys list",
-		"client", "ledger export", "ledger key list", "ledger list", "payment accounts", "payment left-out", "payment link status", "payment statements", "payment waiting", "report", "roles",
+		"client", "ledger export", "ledger key list", "ledger list", "ledger webhook list", "payment accounts", "payment left-out", "payment link status", "payment statements", "payment waiting", "report", "roles",
 		"risk export", "risk score", "risk status", "risk train",
 		"screening backtest", "screening case list", "screening case show", "screening check", "screening customers", "screening files", "screening proof",
 		"screening status", "completion", "settings get", "settings list", "status", "token list", "user list", "user show", "verify balance", "verify consistency", "verify node",
@@ -86,7 +86,10 @@ var takesOne = map[string][]string{
 	},
 	"it only forbids, seals or ends something": {
 		"approval reject", "approval withdraw", "audit seal", "books close", "ledger key revoke", "payment link stop", "token revoke", "user revoke", "user suspend",
+		"ledger webhook remove",
 	},
+	"it sends only what one operator may read, and moves no money": {"ledger webhook hand-over"},
+
 	"it sends only what was approved, and checks its stops": {"payment export", "payment link run"},
 	"it gives a customer back money that cannot have left":  {"payment fail", "payment reject"},
 	"it records a fact that moves no money":                 {"ledger currency", "screening case filed", "witness accept"},

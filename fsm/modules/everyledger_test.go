@@ -146,4 +146,7 @@ func failedWebhook(b *bank.Bank, hook *outbox.Subscription) {
 	report := webhook.Report{Endpoint: hook.ID, Passes: []webhook.Pass{{Span: span, Failed: []webhook.Span{span}}}, Failure: webhook.Failure{Reason: "status 500"}}
 	b.AsNode(func() { fsmtest.Must(b.Machine, webhook.Record, report) })
 	fsmtest.Must(b.Machine, webhook.Resend, webhook.Resending{Number: hook.Number, Span: &span})
+	bank.By(b, bank.Root, webhook.HandOver, webhook.Handing{Ledger: hook.Tenant, Number: hook.Number, Key: hook.Holder})
+	unwanted := fsmtest.Must(b.Machine, outbox.AddEndpoint, outbox.Endpoint{Surface: book.Platform, URL: "sealed", Secret: "sealed"})
+	bank.By(b, bank.Root, webhook.Remove, webhook.Removal{Ledger: hook.Tenant, Number: unwanted.Number})
 }

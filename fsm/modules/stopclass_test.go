@@ -82,7 +82,7 @@ var takesNothing = map[string]string{
 		"note_copy start stop write_out",
 	"member": "appoint confirm_email disable_factor end_session end_sessions enrol_factor finish_login log_in refresh register remove_factor " +
 		"reset_password show_code",
-	"webhook": "record resend",
+	"webhook": "hand_over record remove resend",
 	"outbox": "add_endpoint change_endpoint change_subscription dispatch dispatch_postponed forget mail_news prefer read_notice read_notices " +
 		"record_attempts record_mails remove_endpoint resend resend_letter revoke_subscription set_target subscribe test",
 	"payment": "allow_file supply_address book_provider close_refund confirm end_unmatched expire_checkouts fail_left_out give_reference leave_out open_checkout " +

@@ -164,8 +164,13 @@ func removeEndpoint(ctx *fsm.Context, c Endpoint) (fsm.Nothing, error) {
 	if !ok {
 		return fsm.Nothing{}, ErrNoSubscription
 	}
+	return fsm.Nothing{}, EndEndpoint(ctx, s)
+}
+
+// EndEndpoint is RemoveEndpoint for any endpoint. Its caller has checked the right to that.
+func EndEndpoint(ctx *fsm.Context, s Subscription) error {
 	s.Disabled, s.RevokedAt = false, ctx.Now // the queue of a disabled one would never be emptied
 	revoke(ctx, s)
 	reschedule(ctx, s)
-	return fsm.Nothing{}, EndpointChanged.Fire(ctx, &s)
+	return EndpointChanged.Fire(ctx, &s)
 }

@@ -26,7 +26,7 @@ func Module() fsm.Module {
 			fsm.Handle(MailNews, mailNews), fsm.Handle(ReadNotice, readNotice), fsm.Handle(ReadNotices, readNotices), fsm.Handle(ChangePreferences, changePreferences),
 		},
 		Listens: []fsm.Listener{identity.AccountDeleted.Listen(ownerLeaves), identity.Claimed.Listen(ownerLeaves),
-			identity.MailDue.Listen(mailDue), identity.StatusChanged.Listen(statusChanged)},
+			identity.MailDue.Listen(mailDue), identity.StatusChanged.Listen(statusChanged), identity.KeyReplaced.Listen(followKey)},
 		Invariants: []fsm.Invariant{
 			{Name: "deliveries belong to subscriptions and letters", Check: deliveriesWhole},
 			{Name: "queues know their next delivery", Check: queuesScheduled},

@@ -44,6 +44,12 @@ type Subscription struct {
 
 	// PreviousUntil is when Previous stops signing, if the owner has chosen another time than SecretOverlap gives.
 	PreviousUntil store.Time `cbor:"23,keyasint,omitempty" since:"5"`
+
+	// Holder is the key or the person with whose access a subscription of a whole tenant stops; see Stopped. It is empty if
+	// the URL was chosen before version 7.
+	Holder store.ID `cbor:"24,keyasint,omitempty" since:"7"`
+	// HolderLeft says that the holder still exists, but has lost access to the tenant.
+	HolderLeft bool `cbor:"25,keyasint,omitempty" since:"7"`
 }
 
 // SecretOverlap is how long a secret that was replaced signs beside the new one.
@@ -164,6 +170,7 @@ func addIn(ctx *fsm.Context, tenant string, owner store.ID, c Subscribe) Subscri
 		ID: ctx.NewID("whs"), Tenant: tenant, Surface: c.Surface, Owner: owner,
 		URL: c.URL, Secret: c.Secret, Events: c.Events, CreatedAt: ctx.Now,
 	}
+	s.noteChooser(ctx)
 	subscriptions.Put(ctx, s)
 	tally(ctx, s.Tenant, func(c *Counts) { c.Subscriptions++ })
 	return s
@@ -195,6 +202,7 @@ func changeSubscription(ctx *fsm.Context, c Change) (Subscription, error) {
 func (s Subscription) change(ctx *fsm.Context, c Change) Subscription {
 	if c.URL != "" {
 		s.URL = c.URL
+		s.noteChooser(ctx)
 	}
 	if c.Secret != "" {
 		s.Previous, s.Secret, s.ChangedAt = s.Secret, c.Secret, ctx.Now

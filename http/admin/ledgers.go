@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/outbox"
 	"coffer/http/api"
 	"coffer/http/api/auth"
 	"coffer/http/service/books"
@@ -22,19 +23,21 @@ var ledgerCodes = api.Codes{
 	book.ErrLedgerExists.Code:    {Message: "A ledger or a tenant of a payment API already has this name. Choose another name."},
 	identity.ErrNoKey.Code:       {Message: "No ledger has an API key with this id, or the key is already revoked. To see the keys, run coffer ledger key list NAME."},
 	identity.ErrTooManyKeys.Code: {Message: "The ledger already has the maximum of 100 API keys. To revoke one, run coffer ledger key revoke ID."},
+
+	outbox.ErrNoSubscription.Code: {Message: "The ledger has no webhook with this id. To see the webhooks, run coffer ledger webhook list LEDGER."},
 }
 
 func (a *area) ledgerRoutes() []api.Route {
 	spec := func(summary string, status int, rejections fsm.Rejections) api.Spec {
 		return api.Spec{Summary: summary, Auth: api.Require(operator), Status: status, Rejections: rejections}
 	}
-	return []api.Route{
+	return append([]api.Route{
 		api.Post("/ledgers", a.createLedger, spec("Create a ledger with a key that reads, writes and closes", http.StatusCreated, book.Create.Rejects)),
 		api.Get("/ledgers", ledgers, spec("All ledgers, the built-in ones last", http.StatusOK, nil)),
 		api.Post("/ledgers/{name}/keys", a.issueLedgerKey, spec("Make a key of a ledger", http.StatusCreated, book.IssueKey.Rejects)),
 		api.Get("/ledgers/{name}/keys", ledgerKeys, spec("The keys of a ledger, newest first", http.StatusOK, fsm.Rejections{book.ErrNoLedger})),
 		api.Post("/ledger-keys/{id}/revoke", a.revokeLedgerKey, spec("End a key of a ledger for good", http.StatusOK, book.RevokeKey.Rejects)),
-	}
+	}, a.webhookRoutes()...)
 }
 
 // NewLedger is the request that creates a ledger.
@@ -182,7 +185,16 @@ type ledgerKeyID struct {
 	ID store.ID `path:"id" validate:"max=200"`
 }
 
-func (a *area) revokeLedgerKey(c *api.Call, in ledgerKeyID) (LedgerKey, error) {
+// RevokedKey is the response to the revocation of a ledger's key.
+type RevokedKey struct {
+	LedgerKey
+	Webhooks []Webhook `json:"webhooks,omitempty" doc:"Those that have stopped with the key, and those that have no key and go on"`
+}
+
+func (a *area) revokeLedgerKey(c *api.Call, in ledgerKeyID) (RevokedKey, error) {
 	k, err := book.RevokeKey.Submit(c, a.Proposer, identity.EndKey{ID: in.ID})
-	return ledgerKeyOf(&k, "", 0), err
+	if err != nil {
+		return RevokedKey{}, err
+	}
+	return RevokedKey{LedgerKey: ledgerKeyOf(&k, "", 0), Webhooks: a.webhooksAfterRevoking(c, &k)}, nil
 }

@@ -1,8 +1,8 @@
 package ledger
 
 import (
+	"cmp"
 	"net/http"
-	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -20,7 +20,12 @@ func (a *area) webhookChangeRoutes() []api.Route {
 		api.Patch("/webhooks/{id}", a.changeWebhook, api.Spec{
 			Summary: "Change the URL or the types of a webhook", Operation: "changeWebhook", Rejections: unknown,
 			Description: "The change also applies to the events that have not arrived yet, which are tried again at once. " +
-				"Events that the old types have skipped are sent only by resend." + scopes,
+				"Events that the old types have skipped are sent only by resend. A key that sets the URL takes the webhook over." + scopes,
+		}),
+		api.Post("/webhooks/{id}/take-over", a.takeOverWebhook, api.Spec{
+			Summary: "Make a webhook belong to this key", Operation: "takeOverWebhook", Version: webhook.KeysSince, Rejections: unknown,
+			Description: "A webhook stops when its key is revoked, so take it over when you replace a key. A stopped webhook then " +
+				"delivers the events that have waited. Check its URL first." + scopes,
 		}),
 		api.Post("/webhooks/{id}/secret", a.rotateSecret, api.Spec{
 			Summary: "Replace the secret of a webhook", Operation: "rotateWebhookSecret", Rejections: unknown,
@@ -41,21 +46,37 @@ func (a *area) webhookChangeRoutes() []api.Route {
 func changeable(c *api.Call, v *store.View, id webhookID) (uint64, error) {
 	s, _ := outbox.FindEndpoint(v, c.Actor().Tenant, id.number())
 	key, _ := identity.FindKey(v, store.ID(c.Actor().ID))
-	switch {
-	case !slices.Contains(key.Scopes, book.Read):
-		return 0, scopeMissing(book.Read)
-	case namesScreening(s.Events) && !hasScreeningScope(c, v):
-		return 0, scopeMissing(book.Screen)
+	return s.Number, webhook.CheckScopes(&key, s.Events)
+}
+
+// checkHolder refuses types that the webhook's own key may not read. The webhook would go on getting them after the key that has
+// asked for them is revoked. A change of the URL needs no such check, because it makes the caller the webhook's key.
+func checkHolder(v *store.View, s *outbox.Subscription, change *outbox.Endpoint) error {
+	holder, _ := identity.FindKey(v, s.Holder)
+	if s.Holder == "" || change.URL != "" || !webhook.HearsOfScreening(change.Events) || webhook.CheckScopes(&holder, change.Events) == nil {
+		return nil
 	}
-	return s.Number, nil
+	return api.Invalid("types", "names events of screening, which the webhook's key may not read; take the webhook over first")
+}
+
+func (a *area) takeOverWebhook(c *api.Call, in webhookID) (webhookView, error) {
+	key, err := a.Personal.Of(c, "")
+	if err != nil {
+		return webhookView{}, err
+	}
+	s, err := webhook.HandOver.Submit(c, a.Proposer, webhook.Handing{Ledger: c.Actor().Tenant, Number: in.number(), Key: store.ID(c.Actor().ID)})
+	return showWebhook(&s, key.Text(s.URL)), blameID(err)
 }
 
 // changeEndpoint checks the caller's scopes, encrypts the new URL and the new secret if the change has them, and submits the
 // change.
 func (a *area) changeEndpoint(c *api.Call, id webhookID, change outbox.Endpoint) (webhookView, error) {
+	var staysStopped bool
 	err := c.Read(func(v *store.View) (err error) {
 		change.Number, err = changeable(c, v, id)
-		return err
+		s, _ := outbox.FindEndpoint(v, c.Actor().Tenant, change.Number)
+		staysStopped = change.URL == "" && s.Stopped(v, store.TimeOf(c.Time()))
+		return cmp.Or(err, checkHolder(v, &s, &change))
 	})
 	if err != nil {
 		return webhookView{}, err
@@ -72,6 +93,7 @@ func (a *area) changeEndpoint(c *api.Call, id webhookID, change outbox.Endpoint)
 	}
 	s, err := outbox.ChangeEndpoint.Submit(c, a.Proposer, change)
 	view := showWebhook(&s, key.Text(s.URL))
+	view.Stopped = staysStopped
 	if change.Secret != "" {
 		// If the Idempotency-Key is repeated, this is the secret that the first request generated.
 		view.Secret = key.Text(s.Secret)

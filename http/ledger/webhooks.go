@@ -48,7 +48,9 @@ var webhooks = api.Webhooks{
 	},
 }
 
-const webhookDescription = "Events are signed according to Standard Webhooks, and may arrive twice or in any order. party.updated and screening.updated are among " +
+const webhookDescription = "The key also needs the scope read. The webhook belongs to this key, and stops when the key is revoked, until " +
+	"another key takes it over.\n\n" +
+	"Events are signed according to Standard Webhooks, and may arrive twice or in any order. party.updated and screening.updated are among " +
 	"them only if this key also has the scope screening. If the response with the secret is lost, repeat the request with the same " +
 	"Idempotency-Key.\n\n" +
 	"Coffer retries a failed event until the receiver responds with 2xx or 410. It makes up to 8 calls at a time for new events, and 8 more " +
@@ -100,6 +102,9 @@ type webhookView struct {
 	CreatedAt api.Time `json:"createdAt"`
 	Types     []string `json:"types" doc:"* stands for all but party.updated and screening.updated"`
 
+	KeyID   store.ID `json:"keyId,omitempty" doc:"The key with which it stops. A webhook from before release 0.7 has none until it is taken over"`
+	Stopped bool     `json:"stopped,omitempty" doc:"Its key is revoked. Its events wait until another key takes it over"`
+
 	PreviousSecretExpiresAt api.Time      `json:"previousSecretExpiresAt,omitzero" doc:"Until then the secret that was replaced signs too"`
 	Delivery                *deliveryView `json:"delivery,omitempty" doc:"Only reads have it. For a webhook that hears of screening, the key needs that scope"`
 }
@@ -119,15 +124,18 @@ type deliveryErrorView struct {
 }
 
 func showWebhook(s *outbox.Subscription, url string) webhookView {
-	return webhookView{ID: webhook.ID(s), URL: url, CreatedAt: api.Time(s.CreatedAt), Types: s.Events, PreviousSecretExpiresAt: api.Time(s.PreviousUntil)}
+	return webhookView{
+		ID: webhook.ID(s), URL: url, CreatedAt: api.Time(s.CreatedAt), Types: s.Events, KeyID: s.Holder, PreviousSecretExpiresAt: api.Time(s.PreviousUntil),
+	}
 }
 
 // showWithDelivery converts a webhook for a response, with the status of its deliveries. It leaves that status out if the
 // webhook receives screening events and the key lacks the scope screening, because it would reveal those events.
 func (a *area) showWithDelivery(c *api.Call, v *store.View, s *outbox.Subscription) webhookView {
 	view := showWebhook(s, a.Personal.In(v).Text(s.URL))
+	view.Stopped = s.Stopped(v, store.TimeOf(c.Time()))
 	p, found := webhook.ProgressOf(v, s.ID)
-	if !found || namesScreening(s.Events) && !hasScreeningScope(c, v) {
+	if !found || webhook.HearsOfScreening(s.Events) && !hasScreeningScope(c, v) {
 		return view
 	}
 	backlog := p.Backlog(v)
@@ -144,20 +152,19 @@ func (a *area) showWithDelivery(c *api.Call, v *store.View, s *outbox.Subscripti
 	return view
 }
 
-func namesScreening(types []string) bool {
-	return slices.Contains(types, outbox.PartyUpdated) || slices.Contains(types, outbox.ScreeningUpdated)
-}
-
 // storedTypes returns the event types to store for those that the caller has asked for. For a new webhook, "all" means all
 // types that the key may see, which may include the screening events. A change adds the screening events only if it names them,
 // because a key without the scope screening may have chosen the webhook's URL.
 func (a *area) storedTypes(c *api.Call, types []string, isNew bool) ([]string, error) {
 	v := a.Latest() // A local read is enough, because the scopes of a key never change.
 	defer v.Close()
+	key, _ := identity.FindKey(v, store.ID(c.Actor().ID))
 	screens := hasScreeningScope(c, v)
 	wantsAll := len(types) == 0 || slices.Contains(types, outbox.AllTypes)
 	switch {
-	case namesScreening(types) && !screens:
+	case isNew && !slices.Contains(key.Scopes, book.Read) && !legacyAddsWebhooksWithoutRead(v):
+		return nil, scopeMissing(book.Read)
+	case webhook.HearsOfScreening(types) && !screens:
 		return nil, scopeMissing(book.Screen)
 	case isNew && wantsAll && screens:
 		return []string{outbox.AllTypes, outbox.PartyUpdated, outbox.ScreeningUpdated}, nil
@@ -234,11 +241,7 @@ type webhookID struct {
 	ID string `path:"id" validate:"max=200"`
 }
 
-func (id webhookID) number() uint64 {
-	// A malformed id yields 0, which no webhook has.
-	number, _ := strconv.ParseUint(strings.TrimPrefix(id.ID, webhook.Prefix), 10, 64)
-	return number
-}
+func (id webhookID) number() uint64 { return webhook.NumberOf(id.ID) }
 
 func (a *area) getWebhook(c *api.Call, in webhookID) (out webhookView, err error) {
 	err = c.Read(func(v *store.View) error {

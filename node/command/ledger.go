@@ -23,8 +23,9 @@ type ledgerCommand struct {
 	Key      struct {
 		Create ledgerKeyCreateCommand `cmd:"" help:"Create an API key for a ledger, and print it."`
 		List   ledgerKeyListCommand   `cmd:"" help:"List the API keys of a ledger."`
-		Revoke ledgerKeyRevokeCommand `cmd:"" help:"Revoke an API key permanently."`
+		Revoke ledgerKeyRevokeCommand `cmd:"" help:"Revoke an API key permanently, which stops its webhooks."`
 	} `cmd:"" help:"Create, list and revoke the API keys of ledgers."`
+	Webhook ledgerWebhookCommand `cmd:"" help:"List, hand over and remove the webhooks of ledgers."`
 }
 
 // showAs returns a function that takes the result and the error of a ledger subcommand. Unless there is an error, the
@@ -104,6 +105,6 @@ type ledgerKeyRevokeCommand struct {
 
 func (c ledgerKeyRevokeCommand) Run(ctx context.Context, l *ledgerCommand) error {
 	path := "/admin/v1/ledger-keys/" + url.PathEscape(c.ID) + "/revoke"
-	key, err := operator.Post[admin.LedgerKey](ctx, l.operator(), path, struct{}{})
+	key, err := operator.Post[admin.RevokedKey](ctx, l.operator(), path, struct{}{})
 	return showAs(l, operator.PrintRevokedKey)(key, err)
 }

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/ledger/webhook"
+	"coffer/fsm/outbox"
 	"coffer/http/api/clock"
 	"coffer/store"
 )
@@ -120,10 +121,16 @@ func (f *feeding) dueLanes(v *store.View) (due map[feedLane]store.Time, wait tim
 	}
 	now := f.now(v)
 	for _, p := range webhook.All(v) {
-		if p.Feed().HasAfter(v, p.Position) {
+		hasNews, next := p.Feed().HasAfter(v, p.Position), p.NextRetryAt(v)
+		if !hasNews && next == 0 {
+			continue
+		}
+		if s, _ := outbox.GetSubscription(v, p.Endpoint); s.Stopped(v, now) {
+			continue
+		}
+		if hasNews {
 			due[feedLane{endpoint: p.Endpoint}] = p.WokenAt
 		}
-		next := p.NextRetryAt(v)
 		if next > now {
 			wait = min(wait, time.Duration(next-now)*time.Microsecond)
 		} else if next != 0 {

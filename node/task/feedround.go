@@ -66,6 +66,9 @@ func (r *round) load(v *store.View, name feedLane, now store.Time) error {
 		return err
 	}
 	s, _ := outbox.GetSubscription(v, p.Endpoint)
+	if s.Stopped(v, now) {
+		return nil
+	}
 	r.lane = lane{subscription: s, surface: surface, url: key.Text(s.URL), secrets: s.Secrets(now, key.Text)}
 	r.progress = p
 	r.chainSize = ledger.Size(v)

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"coffer/fsm"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
@@ -56,6 +57,9 @@ func (d *delivering) load(v *store.View, s outbox.Subscription, now store.Time, 
 	if l.surface, on = d.surface(s.Surface); !on {
 		return l, nil
 	}
+	if s.Stopped(v, now) {
+		return l, nil
+	}
 	if d.slow[s.ID] {
 		most = 1 // to see whether it answers again
 	}
@@ -100,6 +104,8 @@ func (l *lane) send(ctx context.Context, d *sender) {
 					r.Gone = true
 				case slow.Load() && at > 1: // The first always goes, or a round of a feed could end without progress.
 					r.unsent = true
+				case !l.isStillAllowed(ctx, d.lead):
+					r.unsent = true
 				default:
 					begun := time.Now()
 					r.Error, r.Silent = l.post(ctx, d.clientFor(l), p, clock.Real(d.lead))
@@ -121,6 +127,20 @@ func (l *lane) send(ctx context.Context, d *sender) {
 		})
 	}
 	workers.Wait()
+}
+
+// isStillAllowed looks at a tenant's webhook again before each call. A lane can take minutes, and what it has loaded must not
+// leave after a revocation, nor go to a URL that has been replaced.
+func (l *lane) isStillAllowed(ctx context.Context, lead Lead) (isAllowed bool) {
+	if l.subscription.Number == 0 && l.subscription.Holder == "" {
+		return true
+	}
+	err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
+		s, _ := outbox.GetSubscription(v, l.subscription.ID)
+		isAllowed = s.RevokedAt == 0 && s.URL == l.subscription.URL && !s.Stopped(v, store.TimeOf(clock.Now(lead)))
+		return nil
+	})
+	return err == nil && isAllowed
 }
 
 func (c *Courier) clientFor(l *lane) *http.Client {

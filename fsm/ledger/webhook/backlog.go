@@ -58,6 +58,9 @@ func Alarms(r store.Reader) (alarms []fsm.Alarm) {
 			continue
 		}
 		s, _ := outbox.GetSubscription(r, p.Endpoint)
+		if s.Stopped(r, p.FailedAt) { // It has an alarm of its own, and no retry could end this one.
+			continue
+		}
 		reason := fmt.Sprintf("events could not be delivered to the webhook %s of the ledger %s for half an hour or more", ID(&s), p.Ledger)
 		alarms = append(alarms, fsm.Alarm{Kind: Failing, Node: p.Ledger + "/" + ID(&s), Reason: reason, Raised: since})
 	}

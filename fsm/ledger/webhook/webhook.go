@@ -4,11 +4,14 @@
 // Every event up to a webhook's position has been tried once. Those that failed lie in a Retry, which is
 // a span of the feed, so an outage takes one row however long it lasts. No event is given up.
 // The leader sends new events and retries independently, and reports both with Record.
+//
+// A webhook stops when its key ends, and keeps its position until HandOver gives it another key.
 package webhook
 
 import (
 	"iter"
 	"strconv"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -51,7 +54,7 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name:       "webhook",
 		Tables:     fsm.Tables{Unbound: []store.Shape{progress, retries}},
-		Commands:   []fsm.Handler{fsm.Handle(Record, record), fsm.Handle(Resend, resend)},
+		Commands:   []fsm.Handler{fsm.Handle(Record, record), fsm.Handle(Resend, resend), fsm.Handle(HandOver, handOver), fsm.Handle(Remove, remove)},
 		Listens:    []fsm.Listener{outbox.EndpointChanged.Listen(onEndpointChanged), fsm.Finalized.Listen(onFinalized)},
 		Invariants: []fsm.Invariant{{Name: "the retries of a webhook lie apart, before its position", Check: checkRetries}},
 	}
@@ -59,6 +62,12 @@ func Module() fsm.Module {
 
 // ID returns the id by which clients know a webhook.
 func ID(s *outbox.Subscription) string { return Prefix + strconv.FormatUint(s.Number, 10) }
+
+// NumberOf returns the number of the endpoint that an id names. A malformed id yields 0, which no webhook has.
+func NumberOf(id string) uint64 {
+	number, _ := strconv.ParseUint(strings.TrimPrefix(id, Prefix), 10, 64)
+	return number
+}
 
 // All iterates over the webhooks of all ledgers.
 func All(r store.Reader) iter.Seq2[store.Cursor, Progress] { return progress.Scan(r, store.All{}, nil) }

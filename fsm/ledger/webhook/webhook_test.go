@@ -16,7 +16,7 @@ import (
 // The tests of package task send real events through these commands.
 
 func TestRefusals(t *testing.T) {
-	bank.CheckRefusals(t, "webhook.", []bank.Refusal{
+	bank.CheckRefusals(t, "webhook.", append(handingRefusals(), []bank.Refusal{
 		bank.On("webhook.record/1", "not_permitted", func(b *bank.Bank) error {
 			b.CreateLedger("shop")
 			return bank.Submit(b, webhook.Record, webhook.Report{})
@@ -27,7 +27,7 @@ func TestRefusals(t *testing.T) {
 			b.CreateLedger("rival")
 			return bank.Submit(b, webhook.Resend, webhook.Resending{Number: hook.Number})
 		}),
-	})
+	}...))
 }
 
 func TestAFailureBeyondTheLimitJoinsTheRetryBeforeIt(t *testing.T) {

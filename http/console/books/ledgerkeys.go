@@ -2,6 +2,7 @@ package books
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"coffer/fsm/identity"
@@ -26,7 +27,7 @@ func showKeys(v ledgerVisit) (console.Content, error) {
 		return page, nil
 	}
 	page.Headline = "Keys and webhooks of " + v.books.Name
-	page.Blocks = append(failureNotices(v),
+	page.Blocks = append(slices.Concat(stoppedNotices(v), failureNotices(v)),
 		console.Titled("Keys", page.Blocks...),
 		console.Titled("Webhooks", webhookTable(v)),
 	)
@@ -55,8 +56,9 @@ func keyTable(v ledgerVisit, keys []identity.Key) console.Table {
 }
 
 func webhookTable(v ledgerVisit) console.Table {
-	table := console.Table{Empty: "This ledger has no webhook. Your application can add one through the ledger API, with a key that has the write scope.", Columns: []console.Column{
+	table := console.Table{Empty: "This ledger has no webhook. Your application can add one through the ledger API, with a key that has the scopes read and write.", Columns: []console.Column{
 		console.Main("To"), console.Free("Added"), console.Free("Last delivered"), console.Free("Last error"), console.Free("Next attempt"), console.Numeric("Queued"),
+		console.Free("Key"),
 	}}
 	for _, s := range outbox.Endpoints(v.View, v.books.Name) {
 		waiting := outbox.Backlog(v.View, s.ID)
@@ -71,9 +73,33 @@ func webhookTable(v ledgerVisit) console.Table {
 			lastError = console.Text("%v <small>%v</small>", p.Failure.Reason, v.Time(p.FailedAt))
 		}
 		arrived := cmp.Or(v.Time(max(s.TakenAt, p.TakenAt)), "Never")
-		table.Add(v.Webhook(v.books.Name, &s), v.Time(s.CreatedAt), arrived, lastError, cmp.Or(v.Time(next), "None"), console.Number(waiting))
+		attempt := cmp.Or(v.Time(next), "None")
+		if s.Stopped(v.View, v.View.Applied().Time) {
+			attempt = console.Fail("Stopped")
+		}
+		key := console.HTML("Not recorded")
+		if s.Holder != "" {
+			key = console.Mono(s.Holder)
+		}
+		table.Add(v.Webhook(v.books.Name, &s), v.Time(s.CreatedAt), arrived, lastError, attempt, console.Number(waiting), key)
 	}
 	return table
+}
+
+// stoppedNotices say what to do about each webhook whose key is revoked.
+func stoppedNotices(v ledgerVisit) (notices []console.Block) {
+	for _, s := range outbox.Endpoints(v.View, v.books.Name) {
+		if !s.Stopped(v.View, v.View.Applied().Time) {
+			continue
+		}
+		named := v.books.Name + " " + webhook.ID(&s)
+		notices = append(notices, console.Notice{
+			Tone: console.Failed, Title: "The webhook " + webhook.ID(&s) + " has stopped, because its key is revoked",
+			Text: console.Text("Its events wait. If %v should still get them, an operator runs %v. Otherwise the operator runs %v.",
+				v.Receiver(&s), console.Mono("coffer ledger webhook hand-over "+named+" --key KEY_ID"), console.Mono("coffer ledger webhook remove "+named)),
+		})
+	}
+	return notices
 }
 
 // failureNotices tell of the events that the ledger's clients have not got and will not get.

@@ -68,7 +68,7 @@ type keyRequest struct {
 	Key store.ID `path:"keyId" validate:"id"`
 }
 
-func (a *area) revokeKey(c *api.Call, in keyRequest) (wire.Data[keyView], error) {
+func (a *area) revokeKey(c *api.Call, in keyRequest) (wire.Data[revokedKey], error) {
 	k, err := identity.RevokePartnerKey.Submit(c, a.Proposer, identity.PartnerKey{Partner: in.Partner, Key: in.Key})
-	return wire.OK(a.keyOf(k)), err
+	return wire.OK(revokedKey{a.keyOf(k), a.webhookAfterRevoking(&k)}), err
 }

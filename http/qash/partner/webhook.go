@@ -13,7 +13,8 @@ func (a *area) webhookRoutes() []api.Route {
 		Summary: "Set the address of events, and get a new signing secret", Auth: wire.Partner,
 		Description: "Events are user.status_changed, kyc.updated, transaction.completed, payout.completed, payout.failed, payout.updated and settlement.funded: " +
 			"{id, type, createdAt, data}, tried for three days. X-Qash-Signature is t=SECONDS,v1=HEX, the HMAC-SHA256 of t, a dot and the body. " +
-			"For a day after a change, X-Qash-Signature-Previous is that of the secret before.",
+			"For a day after a change, X-Qash-Signature-Previous is that of the secret before. " +
+			"The webhook stops when this key is revoked, and its events wait until another key sets the address.",
 	})}
 }
 

@@ -76,7 +76,8 @@ func (d *Door) listCredentials(c *api.Call, in wire.Paging) (out wire.List[crede
 	return out, err
 }
 
-func (d *Door) deleteCredential(c *api.Call, in wire.ByID) (wire.Deleted, error) {
+func (d *Door) deleteCredential(c *api.Call, in wire.ByID) (deletedCredential, error) {
+	out := d.describeDeletion(c, uint64(in.ID))
 	_, err := client.DeleteCredential.Submit(c, d.Proposer, client.Deletion{Number: uint64(in.ID)})
-	return wire.Deleted{ID: uint64(in.ID), Deleted: true}, err
+	return out, err
 }

@@ -6,11 +6,14 @@ import (
 	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
+	"coffer/fsm/product/vaultspay/client"
 	"coffer/http/api"
 	"coffer/http/api/egress"
 	"coffer/http/vaultspay/webhooks/letter"
 	"coffer/http/vaultspay/wire"
+	"coffer/store"
 )
 
 func (a *area) configureRoutes() []api.Route {
@@ -18,11 +21,13 @@ func (a *area) configureRoutes() []api.Route {
 		api.Post("/endpoints", a.add, api.Spec{
 			Summary: "Add an endpoint, which gets a ping", Scope: wire.Admin,
 			Description: "Events come at least once, in order per card and per account, and are tried for three days. " +
-				"VaultsPay-Signature is t=SECONDS,v1=HEX, the HMAC-SHA-256 of t, a dot and the body.",
+				"VaultsPay-Signature is t=SECONDS,v1=HEX, the HMAC-SHA-256 of t, a dot and the body. " +
+				"The credential also needs the scope read, and the endpoint stops when that credential ends.",
 			Rejections: fsm.Rejections{errURLRefused, outbox.ErrTooMany, outbox.ErrSecondDecider},
 		}),
 		api.Patch("/endpoints/{id}", a.change, api.Spec{
 			Summary: "Change an endpoint", Scope: wire.Admin, Rejections: outbox.ChangeEndpoint.Rejects.And(errURLRefused),
+			Description: "A credential that sends url, even the present one, takes the endpoint over. It also needs the scope read.",
 		}),
 		api.Post("/endpoints/{id}/rotate", a.rotate, api.Spec{
 			Summary: "Change the signing secret; for 24 hours both sign", Scope: wire.Admin, Rejections: unknownEndpoint,
@@ -113,6 +118,11 @@ func (a *area) submit(c *api.Call, command fsm.Command[outbox.Endpoint, outbox.S
 	if e.URL != "" && !egress.Admits(e.URL, *a.privateTargets()) {
 		return out, errURLRefused
 	}
+	if e.URL != "" {
+		if err := a.checkReads(c); err != nil {
+			return out, err
+		}
+	}
 	key, err := a.Personal.Of(c, "")
 	if err != nil {
 		return out, err
@@ -122,11 +132,24 @@ func (a *area) submit(c *api.Call, command fsm.Command[outbox.Endpoint, outbox.S
 	if err != nil {
 		return out, err
 	}
-	out.Endpoint = showEndpoint(s, key.Text)
+	v := a.Latest()
+	defer v.Close()
+	out.Endpoint = showEndpoint(v, c, s, key.Text)
 	if s.Secret == e.Secret { // else it has not changed, or the request is repeated
 		out.SigningSecret = key.Text(s.Secret)
 	}
 	return out, nil
+}
+
+// checkReads refuses a credential that may not read, because whoever chooses the URL gets the events.
+func (a *area) checkReads(c *api.Call) error {
+	v := a.Latest() // A local read is enough, because the scopes of a credential never change.
+	defer v.Close()
+	if legacyChoosesURLsWithoutRead(v) {
+		return nil
+	}
+	credential, _ := identity.FindKey(v, store.ID(c.Actor().ID))
+	return client.Permit(credential, wire.Read)
 }
 
 func (a *area) remove(c *api.Call, in wire.ByID) (wire.Deleted, error) {

@@ -36,10 +36,12 @@ type Endpoint struct {
 	TimeoutMs   int64     `json:"timeoutMs"`
 	OnTimeout   string    `json:"onTimeout"`
 	CreatedAt   wire.Time `json:"createdAt"`
+	Stopped     bool      `json:"stopped,omitzero" doc:"The credential that set its url has ended. Its events wait until another credential sets the url"`
 }
 
-func showEndpoint(s outbox.Subscription, open func(string) string) Endpoint {
-	e := Endpoint{s.Number, open(s.URL), s.Events, wire.OrNull(open(s.Description)), !s.Disabled, s.TimeoutMillis, decline, wire.Time(s.CreatedAt)}
+func showEndpoint(v *store.View, c *api.Call, s outbox.Subscription, open func(string) string) Endpoint {
+	e := Endpoint{s.Number, open(s.URL), s.Events, wire.OrNull(open(s.Description)), !s.Disabled, s.TimeoutMillis, decline, wire.Time(s.CreatedAt), false}
+	e.Stopped = s.Stopped(v, store.TimeOf(c.Time()))
 	if s.ApproveOnTimeout {
 		e.OnTimeout = approve
 	}
@@ -51,7 +53,7 @@ func (a *area) list(c *api.Call, in wire.Paging) (out wire.List[Endpoint], err e
 		people := a.Personal.In(v)
 		out = wire.Slice(v, in, outbox.Endpoints(v, c.Actor().Tenant),
 			func(s outbox.Subscription) store.Time { return s.CreatedAt },
-			func(s outbox.Subscription) Endpoint { return showEndpoint(s, people.Text) })
+			func(s outbox.Subscription) Endpoint { return showEndpoint(v, c, s, people.Text) })
 		return nil
 	})
 	return out, err
@@ -63,7 +65,7 @@ func (a *area) get(c *api.Call, in wire.ByID) (out Endpoint, err error) {
 		if !ok {
 			return outbox.ErrNoSubscription
 		}
-		out = showEndpoint(s, a.Personal.In(v).Text)
+		out = showEndpoint(v, c, s, a.Personal.In(v).Text)
 		return nil
 	})
 	return out, err

@@ -54,9 +54,11 @@ func PrintLedgerKey(out io.Writer, k admin.LedgerKey) error {
 }
 
 // PrintRevokedKey confirms that a key has ended.
-func PrintRevokedKey(out io.Writer, k admin.LedgerKey) error {
-	_, err := visible.Fprintf(out, "%s of %s is revoked\n", k.ID, k.Ledger)
-	return err
+func PrintRevokedKey(out io.Writer, k admin.RevokedKey) error {
+	if _, err := visible.Fprintf(out, "%s of %s is revoked\n", k.ID, k.Ledger); err != nil {
+		return err
+	}
+	return printWebhookSteps(out, k.Webhooks)
 }
 
 // PrintLedgers writes them as a table, without the unused ledgers of APIs that are switched off.

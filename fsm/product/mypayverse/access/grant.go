@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/outbox"
 	"coffer/store"
 )
 
@@ -161,6 +162,7 @@ func revoke(ctx *fsm.Context, c Revocation) (none fsm.Nothing, err error) {
 	}
 	grants.Delete(ctx, store.PairOf(all[i].Holder, c.Customer))
 	all[i].audit(ctx, "access.revoke")
+	outbox.StopHeldBy(ctx, string(c.Customer), all[i].Holder)
 	if isKey && k.RevokedAt == 0 {
 		_, err = identity.EndTenantKey(ctx, k.Tenant, k.ID)
 	}

@@ -2,6 +2,7 @@ package issuing
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/store"
 )
 
@@ -24,6 +25,7 @@ type Link struct {
 	Purpose   Purpose    `cbor:"4,keyasint"`
 	ExpiresAt store.Time `cbor:"5,keyasint"`
 	Failures  uint8      `cbor:"6,keyasint,omitempty"`
+	Key       store.ID   `cbor:"7,keyasint,omitempty" since:"7"` // the credential that has made it, and with which it ends
 }
 
 const (
@@ -41,6 +43,12 @@ var ErrNoLink = fsm.Reject(fsm.Unauthenticated, "card_link_invalid")
 
 // FindLink returns a link that has not been used. It may have expired.
 func FindLink(r store.Reader, id store.ID) (Link, bool) { return links.Get(r, id) }
+
+func (l *Link) hasLostKey(ctx *fsm.Context) bool {
+	key, _ := identity.FindKey(ctx, l.Key)
+	_, holds := identity.KeyOf(ctx, key.Actor(), ctx.Now)
+	return l.Key != "" && !holds
+}
 
 // NewLink is the input of MakeLink.
 type NewLink struct {
@@ -66,6 +74,9 @@ func makeLink(ctx *fsm.Context, c *Card, in NewLink) (l Link, err error) {
 		return l, err
 	}
 	l = Link{ID: ctx.NewID("lnk"), Tenant: c.Tenant, Card: c.Number, Purpose: in.Purpose, ExpiresAt: ctx.Now.Add(linkLifetime)}
+	if ctx.Actor.Kind == fsm.Key {
+		l.Key = store.ID(ctx.Actor.ID)
+	}
 	links.Put(ctx, l)
 	c.audit(ctx, "card_link", fsm.Text("purpose", string(l.Purpose)))
 	return l, nil
@@ -85,7 +96,7 @@ var UseLink = fsm.Command[Visit, Card]{
 
 func useLink(ctx *fsm.Context, in Visit) (Card, error) {
 	l, found := FindLink(ctx, in.Link)
-	if !found || l.ExpiresAt <= ctx.Now {
+	if !found || l.ExpiresAt <= ctx.Now || l.hasLostKey(ctx) {
 		return Card{}, ErrNoLink
 	}
 	links.Delete(ctx, l.ID)

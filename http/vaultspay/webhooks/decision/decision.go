@@ -39,13 +39,16 @@ func Ask(ctx context.Context, s api.Services, subscription store.ID, data any) V
 	now := store.TimeOf(clock.Now(s.Reader))
 	err := s.Reader.Read(reading, fsm.Linearizable, func(v *store.View) error {
 		key, err := s.Personal.Find(v, "")
-		if e, ok := outbox.GetSubscription(v, subscription); ok && err == nil {
+		if e, ok := outbox.GetSubscription(v, subscription); ok && err == nil && !e.Stopped(v, now) {
 			to = target{key.Text(e.URL), e.Secrets(now, key.Text), time.Duration(e.TimeoutMillis) * time.Millisecond, clock.Real(s.Reader)}
 		}
 		return err
 	})
 	if err != nil {
 		s.Logger.Warn("a partner cannot be asked for a decision", "subscription", subscription, "err", err)
+		return Verdict{}
+	}
+	if to.url == "" { // The endpoint has stopped with its credential, so its onTimeout decides.
 		return Verdict{}
 	}
 	return to.ask(ctx, s.Egress, now, data)
