@@ -54,5 +54,5 @@ func TestAnAppsEndpointIsNotAskedAfterItsCredentialIsDeleted(t *testing.T) {
 	}
 	p.payAtOnce("stopped", "DECLINED TIMEOUT DECISION_TIMEOUT")
 	p.call("PATCH", "/v1/webhooks/endpoints/1", "", `{`+target+`}`)
-	p.payAtOnce("after", "HELD PARTNER <nil>")
+	p.payAtOnce("resumed", "HELD PARTNER <nil>")
 }
