@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"log/slog"
 	"net/http"
@@ -24,9 +23,8 @@ type AdminOptions struct {
 	Epoch   func() uint32
 	Reasons func(Role) []string
 	Metrics http.Handler
-	// Backup writes a hot copy of the state, encrypted to recipients if there are
-	// any, and returns the SHA-256 of what it has written, in hexadecimal.
-	Backup func(ctx context.Context, to io.Writer, recipients []string) (sum string, err error)
+	// Backup writes a hot copy of the state.
+	Backup func(ctx context.Context, to io.Writer, order admin.BackupOrder) (admin.BackupMade, error)
 	// Stall is how long a client of a backup may take nothing; 30 s when zero.
 	Stall time.Duration
 	// Profiles serves Go profiles below /debug/pprof/.
@@ -72,16 +70,14 @@ func (o *AdminOptions) backup(w http.ResponseWriter, r *http.Request) {
 	started := admin.NewBackupWriter(w, o.Stall)
 	w.Header().Set("Content-Type", "application/octet-stream")
 	w.Header().Set("Trailer", trailer)
-	recipients := r.URL.Query()["recipient"]
-	sum, err := o.Backup(r.Context(), started, recipients)
+	made, err := o.Backup(r.Context(), started, admin.BackupOrderOf(r.URL.Query()))
 	if started.Begun { // it has left the node
-		about := fmt.Sprintf("sha256 %s for %d recipients", sum, len(recipients))
-		o.Deps.Note(r.Context(), who, r.Header.Get(api.HeaderReason), "backup", about, err)
+		o.Deps.Note(r.Context(), who, r.Header.Get(api.HeaderReason), "backup", made.About(), err)
 		err = errors.Join(err, started.Extend())
 	}
 	switch {
 	case err == nil:
-		w.Header().Set(trailer, sum)
+		w.Header().Set(trailer, made.SHA256)
 	case !started.Begun:
 		w.Header().Del("Trailer")
 		o.refuseBackup(w, err)

@@ -27,7 +27,7 @@ const (
 )
 
 // adminServer serves the admin API with short limits, inside a bubble of synctest.
-func adminServer(t *testing.T, backup func(ctx context.Context, to io.Writer, recipients []string) (string, error)) pipes {
+func adminServer(t *testing.T, backup func(ctx context.Context, to io.Writer, order admin.BackupOrder) (admin.BackupMade, error)) pipes {
 	t.Helper()
 	handler, err := NewAdmin(AdminOptions{
 		Reader: noReader{}, Deps: admin.Deps{Proposer: nobodyLeads{}, Logger: slog.New(slog.DiscardHandler)}, Epoch: func() uint32 { return 1 }, Reasons: func(Role) []string { return nil },
@@ -57,18 +57,18 @@ func (noReader) Read(context.Context, fsm.Level, func(*store.View) error) error 
 func TestABackupOutlivesTheLimitsOfARequest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		step := stall / 2
-		s := adminServer(t, func(ctx context.Context, to io.Writer, _ []string) (string, error) {
+		s := adminServer(t, func(ctx context.Context, to io.Writer, _ admin.BackupOrder) (admin.BackupMade, error) {
 			for range 4 {
 				select { // the copy of the state
 				case <-time.After(step):
 				case <-ctx.Done():
-					return "", ctx.Err()
+					return admin.BackupMade{}, ctx.Err()
 				}
 				if _, err := to.Write(make([]byte, 1<<10)); err != nil {
-					return "", err
+					return admin.BackupMade{}, err
 				}
 			}
-			return "sum", nil
+			return admin.BackupMade{SHA256: "sum"}, nil
 		})
 		response, err := s.client().Get("http://admin/admin/v1/backup")
 		if err != nil {
@@ -87,12 +87,12 @@ func TestABackupOutlivesTheLimitsOfARequest(t *testing.T) {
 func TestAClientThatStopsReadingLosesItsBackup(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ended := make(chan error, 1)
-		s := adminServer(t, func(_ context.Context, to io.Writer, _ []string) (string, error) {
+		s := adminServer(t, func(_ context.Context, to io.Writer, _ admin.BackupOrder) (admin.BackupMade, error) {
 			chunk := make([]byte, 256<<10)
 			for {
 				if _, err := to.Write(chunk); err != nil {
 					ended <- err
-					return "", err
+					return admin.BackupMade{}, err
 				}
 			}
 		})
@@ -120,9 +120,9 @@ func TestAClientThatStopsReadingLosesItsBackup(t *testing.T) {
 // operator may act.
 func TestOperatorNamesThatNobodyCanRead(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := adminServer(t, func(context.Context, io.Writer, []string) (string, error) {
+		s := adminServer(t, func(context.Context, io.Writer, admin.BackupOrder) (admin.BackupMade, error) {
 			t.Error("a backup is made for a name that nobody can read")
-			return "", nil
+			return admin.BackupMade{}, nil
 		})
 		for _, c := range []struct {
 			names  []string

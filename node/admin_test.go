@@ -138,7 +138,7 @@ func TestOneBackupAtATime(t *testing.T) {
 	})
 	finished := make(chan error, 1)
 	go func() {
-		_, err := h.Backup(context.Background(), slow, nil)
+		_, err := h.Backup(context.Background(), slow, admin.BackupOrder{})
 		finished <- err
 	}()
 	<-began

@@ -45,7 +45,7 @@ func TestOperatorsAreOnTheRecord(t *testing.T) {
 		t.Errorf("transfer: %v", err)
 	}
 	var copied bytes.Buffer
-	sum, err := c.o.Backup(t.Context(), &copied, nil, nil)
+	sum, err := c.o.Backup(t.Context(), &copied, admin.BackupOrder{}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

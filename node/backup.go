@@ -20,16 +20,15 @@ import (
 // BackupPlan says when a node makes backups by itself, and which it keeps.
 type BackupPlan = backup.Plan
 
-// Backup writes a container of the state while the node goes on, and returns the
-// SHA-256 of what it has written. It holds every write that was answered before, also
+// Backup writes a container of the state while the node goes on. It holds every write that was answered before, also
 // on a follower; only while nobody leads it holds what this node has.
-func (n *Node) Backup(ctx context.Context, to io.Writer, recipients []string) (string, error) {
+func (n *Node) Backup(ctx context.Context, to io.Writer, order admin.BackupOrder) (admin.BackupMade, error) {
 	if n.dir.Identity.IsSalvaged() {
 		const reason = "this test restore was made from a damaged copy (from coffer backup salvage), and a backup of it would look intact; keep the salvaged copy instead"
-		return "", admin.ErrSalvaged.With(fsm.Text("reason", reason))
+		return admin.BackupMade{}, admin.ErrSalvaged.With(fsm.Text("reason", reason))
 	}
-	sum, err := n.backups.Write(ctx, to, recipients)
-	return sum, backupError(err)
+	made, err := n.backups.Write(ctx, to, order)
+	return made, backupError(err)
 }
 
 // backupError says in the words of the admin API why no backup is made.

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"coffer/http/admin"
+	"coffer/node/envelope"
 	"coffer/node/exit"
 	"coffer/node/offline"
 	"coffer/snapshot"
@@ -95,7 +97,7 @@ func TestABackupOfAFollowerHoldsWhatWasAnswered(t *testing.T) {
 		c.done("POST", "/admin/v1/tokens", `{"seconds":60}`)
 		answered := nodes["node-1"].machine.Applied()
 		var to bytes.Buffer
-		if _, err := nodes["node-2"].Backup(t.Context(), &to, nil); err != nil {
+		if _, err := nodes["node-2"].Backup(t.Context(), &to, admin.BackupOrder{}); err != nil {
 			t.Fatal(err)
 		}
 		header, _, err := snapshot.Inspect(&to, nil)
@@ -116,7 +118,7 @@ func TestANodeBacksUpByItself(t *testing.T) {
 		t.Errorf("the metrics show %v backups, and %v for failing", kept, failing)
 	}
 	files, _ := filepath.Glob(filepath.Join(plan.Dir, "*.coffer"))
-	if report, err := offline.VerifyBackup(t.Context(), files[0], []string{secret}, offline.Verification{Salt: h.config.Secrets.Salt}, nil); err != nil || !report.Encrypted || !report.Keyed {
+	if report, err := offline.VerifyBackup(t.Context(), files[0], envelope.Keys{Secrets: []string{secret}}, offline.Verification{Salt: h.config.Secrets.Salt}, nil); err != nil || !report.Encrypted || !report.Keyed {
 		t.Errorf("%+v, %v", report, err)
 	}
 }

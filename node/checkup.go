@@ -203,6 +203,12 @@ func (c *checkup) examineBackups(ctx context.Context, r *findings.Report, next *
 		r.Add(findings.Backups, "After a restart, the node's scheduled backups would fail: %s.", n.backups.CheckDir(next.Backups.Dir))
 	}
 	if n.config.Offsite.URL == "" {
+		if n.backups.OmitsArchive() {
+			r.Todo = append(r.Todo, admin.Todo{
+				Name: "archive-backup", Manual: "docs/operate/backups.md#archived-history",
+				Text: "Archived history is in no backup of node " + n.dir.Identity.NodeID + ". Set COFFER_OFFSITE, or set COFFER_BACKUP_DIR and finalize any pending upgrade.",
+			})
+		}
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeLookTimeout)

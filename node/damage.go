@@ -10,6 +10,7 @@ import (
 
 	"coffer/cluster"
 	"coffer/node/datadir"
+	"coffer/node/envelope"
 	"coffer/node/exit"
 	"coffer/node/offsite"
 	"coffer/node/pki"
@@ -75,6 +76,7 @@ func (n *Node) repairFiles(ctx context.Context, o repair.Options) (source string
 	}
 	o.Dir = n.dir
 	o.Salt = n.config.Secrets.Salt
+	o.BackupKeys.Data = n.given
 	o.Logger = n.logger
 	o.Reserve = 4 * n.config.DiskReserve // With less free space, this node would raise no_space, which can stop all writes.
 	o.Backups = append(o.Backups, n.config.Backups.Newest(n.dir.Identity, n.Now())...)
@@ -111,5 +113,5 @@ func Repair(ctx context.Context, c Config, backups, keys []string) (source strin
 			return "", err
 		}
 	}
-	return n.repairFiles(ctx, repair.Options{Backups: backups, BackupKeys: keys, ByOperator: true})
+	return n.repairFiles(ctx, repair.Options{Backups: backups, BackupKeys: envelope.Keys{Secrets: keys}, ByOperator: true})
 }

@@ -11,8 +11,8 @@ import (
 	"coffer/node/variables"
 )
 
-// backupVariables lists the variables of the BackupPlan other than its directory.
-var backupVariables = []string{"COFFER_BACKUP_EVERY", "COFFER_BACKUP_KEEP", "COFFER_BACKUP_WEEKS", "COFFER_BACKUP_MONTHS", "COFFER_BACKUP_RECIPIENT"}
+// backupVariables lists the variables of the BackupPlan that concern only the schedule.
+var backupVariables = []string{"COFFER_BACKUP_EVERY", "COFFER_BACKUP_KEEP", "COFFER_BACKUP_WEEKS", "COFFER_BACKUP_MONTHS"}
 
 // IdleVariables returns a warning, with the reason, for each variable that is set but has no effect. Both the configuration
 // check and the startup log show these warnings. They never quote a value, because some values are secrets.
@@ -52,11 +52,9 @@ func (c *Config) lackingAnother(lookup func(string) (string, bool)) (warnings []
 			}
 		}
 	}
-	if c.Backups.Dir == "" {
+	if c.Backups.Dir == "" && c.Offsite.URL == "" { // An offsite store follows the schedule too.
 		for _, name := range backupVariables {
-			if c.Offsite.URL == "" || name == "COFFER_BACKUP_RECIPIENT" { // An offsite store follows the schedule too.
-				warn(name, "COFFER_BACKUP_DIR")
-			}
+			warn(name, "COFFER_BACKUP_DIR")
 		}
 	}
 	return warnings

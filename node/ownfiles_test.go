@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"coffer/http/admin"
 	"coffer/node/command/operator"
 	"coffer/node/datadir"
 	"coffer/node/exit"
@@ -61,7 +62,7 @@ func TestABackupOverwritesNoFileThatAppearsWhileItIsMade(t *testing.T) {
 	go func() { _ = server.Serve(socket) }() // It ends with the test.
 	defer func() { _ = server.Close() }()
 
-	_, err = operator.CreateBackup(t.Context(), dir, path, nil, nil)
+	_, err = operator.CreateBackup(t.Context(), dir, path, admin.BackupOrder{}, nil)
 	if exit.CodeOf(err) != exit.ExitRefused {
 		t.Errorf("the backup ends with %v", err)
 	}

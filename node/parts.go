@@ -10,6 +10,7 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
+	"coffer/fsm/settings"
 	"coffer/http/api/personal"
 	"coffer/node/alarm"
 	"coffer/node/archiver"
@@ -46,7 +47,7 @@ func (n *Node) wireAlarms() {
 // share one ArchiveDisk and its limits.
 func (n *Node) wireArchive() {
 	n.archive = archiver.NewService(archiver.Config{
-		Disk:     cmp.Or(n.config.ArchiveDisk, store.NewArchiveDisk(n.config.ArchiveDir)),
+		Disk:     cmp.Or(n.config.ArchiveDisk, store.NewArchiveDisk(datadir.ArchiveDirOf(n.dir.Path, n.config.ArchiveDir))),
 		Owner:    n.dir.Identity.ClusterID + "-" + n.dir.Identity.NodeID,
 		Salts:    n.salts,
 		Latest:   n.db.Latest,
@@ -55,6 +56,7 @@ func (n *Node) wireArchive() {
 		Uploader: func(ctx context.Context) (func(context.Context, store.ArchiveFile) error, map[string]bool, error) {
 			return n.site.ArchiveUploader(ctx)
 		},
+		BackUp:      func(ctx context.Context) error { return n.backups.CopyArchive(ctx) },
 		Alarms:      n.raiser,
 		HasCaughtUp: n.caughtUp.Load,
 		Fatal:       n.fatal,
@@ -169,18 +171,23 @@ func (n *Node) keeper() *repair.Keeper {
 
 func (n *Node) wireBackups() {
 	n.backups = &backup.Maker{
-		Plan:        n.config.Backups,
-		Dir:         n.dir,
-		DiskReserve: n.config.DiskReserve,
-		Salt:        n.config.Secrets.Salt,
-		DB:          n.db,
-		Source:      n.snaps,
-		CatchUp:     func(ctx context.Context) error { return n.catchUp(ctx, fsm.Linearizable) },
-		IsBroken:    func() bool { return n.distrust() != nil },
-		Observe:     observeBackups(&n.jobs, n.metrics),
-		Alert:       n.alert,
-		Logger:      n.logger,
-		Clock:       n.config.Clock,
+		Plan:         n.config.Backups,
+		Dir:          n.dir,
+		DiskReserve:  n.config.DiskReserve,
+		Salt:         n.config.Secrets.Salt,
+		DB:           n.db,
+		DataKeys:     n.given,
+		IsProduction: n.config.Mode == settings.Production,
+		Source:       n.snaps,
+		Archive:      n.archive.Disk,
+		Pace:         n.activity.backupPace(&n.config, n.db.Published),
+		CatchUp:      func(ctx context.Context) error { return n.catchUp(ctx, fsm.Linearizable) },
+		IsBroken:     func() bool { return n.distrust() != nil },
+		Fatal:        n.fatal,
+		Observe:      observeBackups(&n.jobs, n.metrics),
+		Alert:        n.alert,
+		Logger:       n.logger,
+		Clock:        n.config.Clock,
 	}
 }
 

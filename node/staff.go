@@ -2,13 +2,11 @@ package node
 
 import (
 	"context"
-	"fmt"
 	"io"
 
 	"coffer/fsm"
 	"coffer/http/admin"
 	"coffer/http/console"
-	"coffer/node/display"
 )
 
 // forStaff is what this node offers to those who work with the console.
@@ -61,12 +59,16 @@ func (n *Node) transferFor(ctx context.Context, by console.Requester, node strin
 	return err
 }
 
+// backupFor encrypts a backup to the keys of whoever downloads it, since staff do not have the data key.
 func (n *Node) backupFor(ctx context.Context, by console.Requester, to io.Writer, recipients []string) error {
+	if len(recipients) == 0 {
+		return admin.ErrRecipient.With(fsm.Text("reason", "a downloaded backup is encrypted to your own key: run coffer backup key FILE on your machine, and enter the public key that it prints"))
+	}
 	if err := n.recordRequest(ctx, by, fsm.Note{Action: "backup", About: "asked for"}); err != nil {
 		return err
 	}
-	sum, err := n.Backup(ctx, to, recipients)
-	n.recordResult(ctx, by, "backup", fmt.Sprintf("sha256 %s for %d recipients", display.OrDash(sum), len(recipients)), err)
+	made, err := n.Backup(ctx, to, admin.BackupOrder{Recipients: recipients})
+	n.recordResult(ctx, by, "backup", made.About(), err)
 	return err
 }
 

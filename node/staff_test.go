@@ -11,6 +11,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/http/admin"
 	"coffer/http/console"
 	"coffer/ledgerchain"
 )
@@ -58,7 +59,7 @@ func TestTheClusterPageFollowsThreeNodesDownToOne(t *testing.T) {
 
 	stream, to := io.Pipe()
 	go func() {
-		_, err := first.Backup(t.Context(), to, nil)
+		_, err := first.Backup(t.Context(), to, admin.BackupOrder{})
 		to.CloseWithError(err)
 	}()
 	says("<progress")

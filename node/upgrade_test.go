@@ -20,6 +20,7 @@ import (
 	"coffer/node/command/operator"
 	"coffer/node/datadir"
 	"coffer/node/display"
+	"coffer/node/envelope"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/offline"
@@ -204,7 +205,7 @@ func TestLegacyBackupsAreRestored(t *testing.T) {
 		backup := filepath.Join(legacyFiles, "serve.backup.age")
 		keys, err := offline.ReadBackupKeys(filepath.Join(legacyFiles, "serve.backup.key"))
 		succeed(t, err)
-		report, err := offline.VerifyBackupIn(t.Context(), t.TempDir(), backup, keys, offline.Verification{}, nil) // needs none of the node's secrets
+		report, err := offline.VerifyBackupIn(t.Context(), t.TempDir(), backup, envelope.Keys{Secrets: keys}, offline.Verification{}, nil) // needs none of the node's secrets
 		succeed(t, err)
 		if !report.Verified || report.WrittenBy != "8e3049b" || report.Entries != legacyEntries[operator.Production] {
 			t.Errorf("verify reports %+v", report)

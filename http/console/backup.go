@@ -44,7 +44,7 @@ func backupAsk() Ask {
 		Open: "Download a backup…", Button: "Download the full backup", To: Path("backup"),
 		Question: "The backup contains every account and payment, and the password hashes. Personal data in it stays encrypted. The download begins after the node has copied its data.",
 		Fields: []Field{recordedReason, {
-			Name: "recipient", Label: "Encrypt to", Optional: true, Hint: "The public key (recipient) that “coffer backup key FILE” prints. If you leave this empty, the backup file is not encrypted.",
+			Name: "recipient", Label: "Encrypt to", Hint: "Your own public key. Run “coffer backup key FILE” on your machine, and paste the line that it prints. Only that FILE opens the backup.",
 		}},
 	}
 }

@@ -67,6 +67,8 @@ type Run struct {
 	// a store. Stored has the names of the files that the store had when the run began.
 	Upload func(context.Context, store.ArchiveFile) error
 	Stored map[string]bool
+	// BackUp copies the files on record to the backup directory, before their rows leave the state. It may be nil.
+	BackUp func(context.Context) error
 
 	onlyCopied bool     // this run follows one with Keep
 	existing   []string // the files of the directory when the run began, and those that it has written
@@ -75,6 +77,9 @@ type Run struct {
 // Do writes all files first, so that a full disk leaves no journal half archived, and then releases their rows.
 func (r *Run) Do(ctx context.Context) error {
 	steps := []func(context.Context) error{r.beginKeeping, r.checkComplete, r.moveBack, r.clean, r.uploadEarlier, r.writeAll}
+	if r.BackUp != nil {
+		steps = append(steps, r.BackUp)
+	}
 	if !r.Keep {
 		// Writing takes long enough for a disk to go away, so the directory is checked again.
 		steps = append(steps, r.checkComplete, r.releaseAll, r.tidy, r.endKeeping)

@@ -29,6 +29,7 @@ type Config struct {
 	Reader   fsm.Reader
 	Proposer fsm.Proposer
 	Uploader Uploader
+	BackUp   func(context.Context) error // as in Run
 
 	Alarms *alarm.Raiser
 	// HasCaughtUp reports whether the node has applied what was committed when it started.
@@ -81,7 +82,7 @@ func (s *Service) Archive(ctx context.Context, operator fsm.Origin, keep bool, t
 		return err
 	}
 	run := Run{
-		Disk: s.Disk, Owner: s.config.Owner, Keep: keep, Salts: s.config.Salts, Tell: tell, Upload: upload, Stored: stored,
+		Disk: s.Disk, Owner: s.config.Owner, Keep: keep, Salts: s.config.Salts, Tell: tell, Upload: upload, Stored: stored, BackUp: s.config.BackUp,
 		Reader: s.config.Reader, Proposer: boundedProposer{s.config.Proposer},
 		Caller: func(ctx context.Context) fsm.Caller { return fsm.NewCaller(ctx, operator) },
 	}

@@ -36,7 +36,7 @@ func (m *Maker) Check() error {
 	if err != nil || info.Size() != last.bytes {
 		return fmt.Errorf("the newest backup, %s, is gone or was changed. Put the original file back, or remove any changed file and restart the node", last.path)
 	}
-	return nil
+	return m.CheckArchive()
 }
 
 // CheckDir says why no backup could be written to a directory now.

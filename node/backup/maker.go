@@ -1,4 +1,5 @@
-// Package backup makes the backups of a running node: one on request, and others on a schedule.
+// Package backup makes the backups of a running node: one on request, and others on a schedule. Beside the scheduled ones
+// it keeps a copy of each archive file, so that their directory and the keys restore everything.
 package backup
 
 import (
@@ -11,8 +12,12 @@ import (
 	"sync/atomic"
 	"time"
 
+	"coffer/http/admin"
+	"coffer/http/api/secret"
 	"coffer/node/datadir"
+	"coffer/node/envelope"
 	"coffer/node/keystore"
+	"coffer/node/offline"
 	"coffer/snapshot"
 	"coffer/store"
 )
@@ -50,50 +55,96 @@ type Maker struct {
 	Dir         *datadir.DataDir
 	DiskReserve int64
 	Salt        keystore.Secret // with which a scheduled backup is verified
-	DB          *store.DB
-	Source      Source
+	DataKeys    *secret.DataKeys
+	// IsProduction says that the node was started for production.
+	IsProduction bool
+	DB           *store.DB
+	Source       Source
+	Archive      *store.ArchiveDisk
+	Pace         snapshot.Pace // of the copies of archive files
 	// CatchUp waits until the node has every write that the cluster has acknowledged.
 	CatchUp func(context.Context) error
 	// IsBroken reports whether the node has found its own state to be wrong.
 	IsBroken func() bool
-	Observe  Observe
-	Alert    func(text string, about ...any)
-	Logger   *slog.Logger
-	Clock    func() time.Time
+	// Fatal ends the node when its state is damaged.
+	Fatal   func(error)
+	Observe Observe
+	Alert   func(text string, about ...any)
+	Logger  *slog.Logger
+	Clock   func() time.Time
 
 	last     atomic.Pointer[outcome] // nil until the schedule has run
 	requests atomic.Int32            // calls of Write that have not returned
+	copies   copyWork
 }
 
-// Write writes a container of the state while the node goes on, and returns the SHA-256 of what
-// it has written. The container holds every write that was acknowledged before, also on a follower.
-// While nobody leads, it holds what this node has.
-func (m *Maker) Write(ctx context.Context, to io.Writer, recipients []string) (string, error) {
+// Write writes a container of the state while the node goes on. The container holds every write that was acknowledged
+// before, also on a follower. While nobody leads, it holds what this node has.
+func (m *Maker) Write(ctx context.Context, to io.Writer, order admin.BackupOrder) (admin.BackupMade, error) {
 	if err := m.CatchUp(ctx); err != nil {
 		m.Logger.Warn("the backup may lack the latest writes", "err", err)
 	}
+	seal, err := m.sealOf(order)
+	made := admin.BackupMade{Recipients: len(seal.Recipients), IsUnderDataKey: seal.DataKey != ""}
+	if err != nil {
+		return made, err
+	}
 	hash := sha256.New()
-	summary, err := m.copyAfterSchedule(ctx, io.MultiWriter(to, hash), recipients)
+	summary, err := m.copyAfterSchedule(ctx, io.MultiWriter(to, hash), seal)
 	if !errors.Is(err, snapshot.ErrBusy) {
 		m.Observe.Copied()
 	}
 	if err != nil {
-		return "", err
+		return made, err
 	}
 	m.Observe.Made(m.Clock(), summary.Bytes)
-	sum := hex.EncodeToString(hash.Sum(nil))
-	m.Logger.Info("backup made", "index", summary.Header.Index, "bytes", summary.Bytes, "sha256", sum)
-	return sum, nil
+	made.SHA256 = hex.EncodeToString(hash.Sum(nil))
+	m.Logger.Info("backup made", "index", summary.Header.Index, "bytes", summary.Bytes, "sha256", made.SHA256, "key", seal.Name())
+	return made, nil
+}
+
+// read gives look the newest state of this node.
+func (m *Maker) read(look func(*store.View) error) (err error) {
+	defer store.OnDamage(func(damage error) {
+		err = damage
+		m.Fatal(damage)
+	})
+	v := m.DB.Latest()
+	defer v.Close()
+	return look(v)
+}
+
+func (m *Maker) sealOf(order admin.BackupOrder) (seal envelope.Seal, err error) {
+	policy := offline.BackupPolicy{Configured: m.Plan.Recipients, Given: m.DataKeys, IsProduction: m.IsProduction}
+	err = m.read(func(v *store.View) (err error) {
+		seal, err = policy.SealOf(v, order)
+		return err
+	})
+	return seal, err
+}
+
+// scheduledSeal returns the seal of what the node writes to its backup directory.
+func (m *Maker) scheduledSeal() (envelope.Seal, error) {
+	return m.sealOf(admin.BackupOrder{Recipients: m.Plan.Recipients})
+}
+
+// copyState writes one container under a seal.
+func (m *Maker) copyState(ctx context.Context, to io.Writer, seal envelope.Seal) (summary snapshot.Summary, err error) {
+	err = seal.Write(to, func(to io.Writer) (err error) {
+		summary, err = m.Source.Backup(ctx, to, nil, m.Observe.Progress)
+		return err
+	})
+	return summary, err
 }
 
 // copyAfterSchedule returns snapshot.ErrBusy at once beside another request, and after scheduleTimeout beside a scheduled backup.
-func (m *Maker) copyAfterSchedule(ctx context.Context, to io.Writer, recipients []string) (snapshot.Summary, error) {
+func (m *Maker) copyAfterSchedule(ctx context.Context, to io.Writer, seal envelope.Seal) (snapshot.Summary, error) {
 	isOnlyRequest := m.requests.Add(1) == 1
 	defer m.requests.Add(-1)
 	waiting, cancel := context.WithTimeout(ctx, scheduleTimeout)
 	defer cancel()
 	for {
-		summary, err := m.Source.Backup(ctx, to, recipients, m.Observe.Progress)
+		summary, err := m.copyState(ctx, to, seal)
 		if !isOnlyRequest || !errors.Is(err, snapshot.ErrBusy) {
 			return summary, err
 		}

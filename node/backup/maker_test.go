@@ -17,6 +17,7 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/modules"
+	"coffer/http/admin"
 	"coffer/node/datadir"
 	"coffer/node/offline"
 	"coffer/snapshot"
@@ -34,6 +35,10 @@ type host struct {
 func newHost(t *testing.T, plan Plan) *host {
 	b := bank.New(t, fsmtest.Options{})
 	b.Register("ann@example.org")
+	return hostOn(t, b, plan)
+}
+
+func hostOn(t *testing.T, b *bank.Bank, plan Plan) *host {
 	schema, err := fsm.Schema(modules.All())
 	if err != nil {
 		t.Fatal(err)
@@ -51,6 +56,7 @@ func newHost(t *testing.T, plan Plan) *host {
 		}),
 		CatchUp:  func(context.Context) error { return nil },
 		IsBroken: func() bool { return false },
+		Fatal:    func(err error) { t.Error(err) },
 		Observe: Observe{
 			Copied:  func() {},
 			Made:    func(time.Time, int64) { h.made++ },
@@ -64,13 +70,13 @@ func newHost(t *testing.T, plan Plan) *host {
 	return h
 }
 
-func (h *host) container(t *testing.T) []byte {
+func (h *host) container(t *testing.T, order admin.BackupOrder) []byte {
 	t.Helper()
 	var to bytes.Buffer
-	sum, err := h.Write(t.Context(), &to, nil)
+	made, err := h.Write(t.Context(), &to, order)
 	want := sha256.Sum256(to.Bytes())
-	if err != nil || sum != hex.EncodeToString(want[:]) {
-		t.Fatalf("the backup has the hash %s, want %x: %v", sum, want, err)
+	if err != nil || made.SHA256 != hex.EncodeToString(want[:]) {
+		t.Fatalf("the backup has the hash %s, want %x: %v", made.SHA256, want, err)
 	}
 	return to.Bytes()
 }
@@ -85,7 +91,7 @@ func TestWithoutALeaderOnlyARequestedBackupIsMade(t *testing.T) {
 	if err != nil || len(files) > 0 || h.made > 0 {
 		t.Errorf("the schedule has left %v: %v", files, err)
 	}
-	h.container(t)
+	h.container(t, admin.BackupOrder{})
 	if h.made != 1 {
 		t.Errorf("%d backups are reported", h.made)
 	}
@@ -94,7 +100,7 @@ func TestWithoutALeaderOnlyARequestedBackupIsMade(t *testing.T) {
 func TestAFailedBackupIsNotReportedAsMade(t *testing.T) {
 	t.Parallel()
 	h := newHost(t, Plan{})
-	_, err := h.Write(t.Context(), new(bytes.Buffer), []string{"no recipient"})
+	_, err := h.Write(t.Context(), new(bytes.Buffer), admin.BackupOrder{Recipients: []string{"no recipient"}})
 	if !errors.Is(err, snapshot.ErrRecipient) || h.made > 0 {
 		t.Errorf("%d backups are reported: %v", h.made, err)
 	}
@@ -118,7 +124,7 @@ func TestARequestedBackupWaitsForAScheduledOne(t *testing.T) {
 	t.Parallel()
 	h := newHost(t, Plan{})
 	h.Source = &busySource{Source: h.Source, attempts: 2}
-	h.container(t)
+	h.container(t, admin.BackupOrder{})
 	if h.made != 1 {
 		t.Errorf("%d backups are reported", h.made)
 	}

@@ -20,7 +20,7 @@ type Plan struct {
 	Keep       int           `name:"backup-keep" env:"COFFER_BACKUP_KEEP" default:"7" help:"How many of the newest scheduled backups to keep. Older ones are deleted only once the current interval has a verified backup."`
 	Weeks      int           `name:"backup-weeks" env:"COFFER_BACKUP_WEEKS" default:"4" help:"Also keep the first backup of each week, for this many weeks."`
 	Months     int           `name:"backup-months" env:"COFFER_BACKUP_MONTHS" default:"3" help:"Also keep the first backup of each month, for this many months."`
-	Recipients []string      `name:"backup-recipient" env:"COFFER_BACKUP_RECIPIENT" placeholder:"KEY" help:"Public key with which scheduled backups are encrypted, as printed by coffer backup key."`
+	Recipients []string      `name:"backup-recipient" env:"COFFER_BACKUP_RECIPIENT" placeholder:"KEY" help:"Public key, as printed by coffer backup key, to which the backups of this node are encrypted instead of under the data key."`
 }
 
 // Check refuses a plan that cannot be carried out.

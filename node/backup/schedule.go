@@ -8,10 +8,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"coffer/fsm"
 	"coffer/node/datadir"
+	"coffer/node/envelope"
 	"coffer/node/offline"
 	"coffer/snapshot"
 	"coffer/store/osfile"
@@ -33,6 +35,8 @@ type backupSchedule struct {
 	next   time.Time // before which nothing is left to do in that period
 	// awaitsDir says that the directory was unusable at the last failure. The next try comes as soon as it is mended.
 	awaitsDir bool
+	// sealName is that of the last run. A new data key, or the finalizing that brings encryption, makes a backup due.
+	sealName string
 }
 
 func (m *Maker) newSchedule() *backupSchedule {
@@ -56,12 +60,19 @@ func (m *Maker) RunSchedule(ctx context.Context) {
 	if m.Plan.Dir == "" {
 		return
 	}
-	s := m.newSchedule()
 	m.Observe.Planned(m.Clock(), false)
+	var keeping sync.WaitGroup
+	defer keeping.Wait()
+	keeper := &archiveKeeper{maker: m}
+	keeping.Go(func() { m.everySecond(ctx, keeper.step) })
+	m.everySecond(ctx, m.newSchedule().step)
+}
+
+func (m *Maker) everySecond(ctx context.Context, step func(context.Context, time.Time)) {
 	ticker := time.NewTicker(time.Second)
 	defer ticker.Stop()
 	for {
-		s.step(ctx, m.Clock())
+		step(ctx, m.Clock())
 		select {
 		case <-ctx.Done():
 			return
@@ -74,14 +85,19 @@ func (m *Maker) RunSchedule(ctx context.Context) {
 func (s *backupSchedule) step(ctx context.Context, now time.Time) {
 	period := now.Truncate(s.plan.Every)
 	isMended := s.awaitsDir && s.maker.CheckDir(s.plan.Dir) == nil
-	if period.Equal(s.period) && now.Before(s.next) && !isMended || !s.current(ctx) {
+	seal, _ := s.maker.scheduledSeal() // The error is returned again below.
+	isDone := period.Equal(s.period) && now.Before(s.next) && !isMended && seal.Name() == s.sealName
+	if isDone || !s.current(ctx) {
 		return
 	}
-	err := s.run(ctx, now)
+	seal, err := s.maker.scheduledSeal() // The node has caught up meanwhile.
+	if err == nil {
+		err = s.run(ctx, now, seal)
+	}
 	if ctx.Err() != nil || errors.Is(err, snapshot.ErrBusy) {
 		return
 	}
-	s.period, s.next = period, period.Add(s.plan.Every)
+	s.period, s.next, s.sealName = period, period.Add(s.plan.Every), seal.Name()
 	if err != nil {
 		s.next = now.Add(min(backupRetry, s.next.Sub(now)))
 		s.maker.Alert("a scheduled backup has failed on node "+s.maker.Dir.Identity.NodeID, "err", err)
@@ -105,18 +121,18 @@ func (s *backupSchedule) current(ctx context.Context) bool {
 }
 
 // run makes the backup of this period unless it is there. Only then it deletes any.
-func (s *backupSchedule) run(ctx context.Context, now time.Time) error {
+func (s *backupSchedule) run(ctx context.Context, now time.Time, seal envelope.Seal) error {
 	now = now.UTC().Truncate(time.Second)
 	made, err := s.list(now)
 	if err != nil {
 		return err
 	}
 	s.maker.Observe.Kept(made)
-	if len(made) == 0 || made[len(made)-1].Before(now.Truncate(s.plan.Every)) {
-		if err := s.create(ctx, s.path(now)); err != nil {
+	if len(made) == 0 || s.isOutdated(made[len(made)-1], now, seal) {
+		if err := s.create(ctx, s.path(now), seal); err != nil {
 			return err
 		}
-		made = append(made, now)
+		made = slices.CompactFunc(append(made, now), time.Time.Equal) // It replaces a backup of the same second.
 	}
 	for _, at := range s.plan.Expired(made) {
 		if err := os.Remove(s.path(at)); err != nil {
@@ -127,6 +143,12 @@ func (s *backupSchedule) run(ctx context.Context, now time.Time) error {
 	made, err = s.list(now)
 	s.maker.Observe.Kept(made)
 	return err
+}
+
+// isOutdated reports whether a backup is of an earlier period, or lacks the data key under which backups are encrypted now.
+func (s *backupSchedule) isOutdated(made, now time.Time, seal envelope.Seal) bool {
+	label, _ := envelope.ReadLabel(s.path(made)) // A file that cannot be read has no key.
+	return made.Before(now.Truncate(s.plan.Every)) || seal.DataKey != "" && label.DataKey != seal.DataKey
 }
 
 func (s *backupSchedule) path(at time.Time) string {
@@ -147,7 +169,7 @@ func (s *backupSchedule) list(now time.Time) (made []time.Time, err error) {
 }
 
 // create writes a backup aside and publishes it. What a crash leaves, the next one removes.
-func (s *backupSchedule) create(ctx context.Context, path string) (err error) {
+func (s *backupSchedule) create(ctx context.Context, path string, seal envelope.Seal) (err error) {
 	aside := filepath.Join(s.plan.Dir, s.prefix+"unverified")
 	clean := func() error { return errors.Join(os.RemoveAll(aside), os.RemoveAll(s.maker.Dir.File(backupScratch))) }
 	defer func() { err = errors.Join(err, clean()) }()
@@ -159,7 +181,8 @@ func (s *backupSchedule) create(ctx context.Context, path string) (err error) {
 	if err != nil {
 		return err
 	}
-	_, err = s.maker.Source.Backup(ctx, file, recipients, s.maker.Observe.Progress)
+	seal.Recipients = recipients
+	_, err = s.maker.copyState(ctx, file, seal)
 	if !errors.Is(err, snapshot.ErrBusy) {
 		s.maker.Observe.Copied()
 	}
@@ -188,7 +211,7 @@ func (s *backupSchedule) publish(ctx context.Context, aside, path string, secret
 	if err := os.MkdirAll(scratch, 0o700); err != nil {
 		return err
 	}
-	report, err := offline.VerifyBackupIn(ctx, scratch, aside, secrets, offline.InBackground(m.Salt), nil)
+	report, err := offline.VerifyBackupIn(ctx, scratch, aside, envelope.Keys{Secrets: secrets, Data: m.DataKeys}, offline.InBackground(m.Salt), nil)
 	if err != nil {
 		return fmt.Errorf("verify the backup: %w", err)
 	}

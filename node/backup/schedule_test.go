@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"coffer/http/admin"
 	"coffer/node/offline"
 	"coffer/snapshot"
 )
@@ -64,7 +65,7 @@ func TestOnlyAVerifiedBackupReplacesAnother(t *testing.T) {
 	s := h.newSchedule()
 	hour := func(n int) time.Time { return time.Date(2026, 3, 1, n, 0, 0, 0, time.UTC) }
 	ahead, foreign, aside := s.path(hour(9000)), filepath.Join(plan.Dir, "~20200101T000000Z.coffer"), filepath.Join(plan.Dir, s.prefix+"unverified")
-	damaged := h.container(t)
+	damaged := h.container(t, admin.BackupOrder{Unencrypted: true})
 	damaged[len(damaged)/2] ^= 1
 	if err := errors.Join(os.WriteFile(ahead, nil, 0o600), os.WriteFile(foreign, nil, 0o600), os.WriteFile(aside, damaged, 0o600)); err != nil {
 		t.Fatal(err)

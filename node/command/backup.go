@@ -12,8 +12,11 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"coffer/http/admin"
 	"coffer/node"
+	"coffer/node/backup/archivecopy"
 	"coffer/node/command/operator"
+	"coffer/node/envelope"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/offline"
@@ -33,33 +36,60 @@ type backupCommand struct {
 	Follow  backupFollowCommand  `cmd:"" help:"Keep a standby data directory up to date from an offsite store, for a fast site failover. Runs until you stop it."`
 }
 
+// encryption has the flags of a command that writes a backup.
+type encryption struct {
+	Recipients  []string `name:"recipient" xor:"encryption" placeholder:"RECIPIENT" help:"Encrypt the backup only with this public key from coffer backup key. Repeat the flag for several keys. Default: the node's COFFER_BACKUP_RECIPIENT, or else its data key."`
+	Unencrypted bool     `xor:"encryption" help:"Do not encrypt the backup. Whoever gets the file can read all accounts, amounts and references."`
+}
+
+func (e encryption) order() admin.BackupOrder {
+	return admin.BackupOrder{Recipients: e.Recipients, Unencrypted: e.Unencrypted}
+}
+
 type backupCreateCommand struct {
 	running
-	File       string   `arg:"" type:"path" help:"Backup file to create."`
-	Recipients []string `name:"recipient" placeholder:"RECIPIENT" help:"Encrypt the backup with this public key from coffer backup key. Repeat the flag for several keys."`
+	File string `arg:"" type:"path" help:"Backup file to create."`
+	encryption
 }
 
 func (b *backupCreateCommand) Run(ctx context.Context) error {
-	sum, err := operator.CreateBackup(ctx, b.DataDir, b.File, b.Recipients, os.Stderr)
-	if err == nil {
-		visible.Printf("%s  %s\n", sum, b.File)
+	sum, err := operator.CreateBackup(ctx, b.DataDir, b.File, b.order(), os.Stderr)
+	if err != nil {
+		return err
 	}
-	return err
+	visible.Printf("%s  %s\n", sum, b.File)
+	copies, _ := archivecopy.List(filepath.Dir(b.File)) // Neither error makes the backup any worse.
+	archive, _ := operator.NewOperator(b.DataDir).ArchiveFiles(ctx)
+	if len(archive.Files) > 0 && len(copies) == 0 {
+		visible.Eprintf("The archived history is not in this file. To restore it too, keep the folder %s of the node's backup directory beside the file, or keep a copy of %s.\n", archivecopy.Folder, archive.Dir)
+	}
+	return nil
 }
 
 // container is a backup to read.
 type container struct {
 	File string `arg:"" type:"existingfile" help:"The backup file."`
-	Key  string `name:"key-file" type:"existingfile" placeholder:"FILE" help:"File with the secret key of an encrypted backup."`
+	Key  string `name:"key-file" type:"existingfile" placeholder:"FILE" help:"File with the secret key of a backup that is encrypted to a recipient. Other backups open with COFFER_DATA_KEY."`
 }
 
-// secrets reads the keys of the backup.
-func (c container) secrets() ([]string, error) { return offline.ReadBackupKeys(c.Key) }
+// keys reads the keys of the backup. What is wrong with the data keys is an error only if the file is encrypted under one.
+func (c container) keys() (keys envelope.Keys, err error) {
+	keys.Secrets, err = offline.ReadBackupKeys(c.Key)
+	if err != nil {
+		return keys, err
+	}
+	keys.Data, err = givenDataKeys()
+	label, _ := envelope.ReadLabel(c.File) // Whoever reads the backup reports that it cannot be read.
+	if label.DataKey == "" {
+		return keys, nil
+	}
+	return keys, err
+}
 
 // verifiable is a backup whose keyed hashes can be checked too.
 type verifiable struct {
 	File string `arg:"" help:"The backup file, or the URL of an offsite store."`
-	Key  string `name:"key-file" type:"existingfile" placeholder:"FILE" help:"File with the secret key of an encrypted backup."`
+	Key  string `name:"key-file" type:"existingfile" placeholder:"FILE" help:"File with the secret key of a backup that is encrypted to a recipient. Other backups open with COFFER_DATA_KEY."`
 	archived
 	detailed
 	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the HMAC key of the hash chain. Default: COFFER_HMAC_KEY. Without the key, keyed hashes are not checked."`
@@ -68,43 +98,46 @@ type verifiable struct {
 }
 
 // read reads the keys of the backup and the salt.
-func (v *verifiable) read() (secrets []string, salt keystore.Secret, err error) {
+func (v *verifiable) read() (keys envelope.Keys, salt keystore.Secret, err error) {
 	if v.File == "" {
-		return nil, "", exit.Usage{Err: errors.New("<file> is empty: give a backup, or the URL of an offsite store")}
+		return keys, "", exit.Usage{Err: errors.New("<file> is empty: give a backup, or the URL of an offsite store")}
 	}
 	v.File = kong.ExpandPath(v.File)
 	if info, err := os.Stat(v.File); err != nil {
-		return nil, "", exit.Usage{Err: fmt.Errorf("<file>: %w", err)}
+		return keys, "", exit.Usage{Err: fmt.Errorf("<file>: %w", err)}
 	} else if info.IsDir() {
-		return nil, "", exit.Usage{Err: fmt.Errorf("<file>: %q exists but is a directory; give a backup file, or for an offsite store write file://%s", v.File, v.File)}
+		return keys, "", exit.Usage{Err: fmt.Errorf("<file>: %q exists but is a directory; give a backup file, or for an offsite store write file://%s", v.File, v.File)}
 	}
-	if secrets, err = offline.ReadBackupKeys(v.Key); err != nil {
-		return nil, "", err
+	if keys, err = (container{v.File, v.Key}).keys(); err != nil {
+		return keys, "", err
 	}
 	salt, err = offline.ReadSalt(v.SaltFile, os.LookupEnv)
-	return secrets, salt, err
+	return keys, salt, err
 }
 
 type backupInspectCommand struct{ container }
 
 func (b *backupInspectCommand) Run() error {
-	secrets, err := b.secrets()
+	keys, err := b.keys()
 	if err != nil {
 		return err
 	}
-	report, err := offline.InspectBackup(b.File, secrets)
+	report, err := offline.InspectBackup(b.File, keys)
 	if err != nil {
 		return err
 	}
 	return report.Print(os.Stdout)
 }
 
+// backupDirVariable names where else a command looks for the copies of archive files.
+const backupDirVariable = "COFFER_BACKUP_DIR"
+
 const adviceOnFailedBackup = "Unless the cause is a wrong key or flag, do not rely on this file: use another copy of it, or another backup."
 
 type backupVerifyCommand struct {
 	verifiable
 	signedBy
-	WorkDir string `name:"work-dir" type:"existingdir" placeholder:"DIR" help:"Directory for a temporary copy of the database, which needs as much space as state.db. Default: the backup's directory, or for a URL the system's temporary directory."`
+	WorkDir string `name:"work-dir" type:"existingdir" placeholder:"DIR" help:"Directory for a temporary copy of the database, which needs as much space as state.db and the archive. Default: the backup's directory, or for a URL the system's temporary directory."`
 }
 
 func (b *backupVerifyCommand) Run(ctx context.Context) error {
@@ -115,20 +148,21 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 	if place.IsURL(b.File) {
 		return b.verifyOffsite(ctx, policy)
 	}
-	secrets, salt, err := b.read()
+	keys, salt, err := b.read()
 	if err != nil {
 		return err
 	}
 	node.CollectLess()
 	workDir := cmp.Or(b.WorkDir, filepath.Dir(b.File))
-	verification := offline.Verification{Salt: salt, Archive: offline.Archive{Dir: b.ArchiveDir}, Policy: policy}
-	report, err := offline.VerifyBackupIn(ctx, workDir, b.File, secrets, verification, os.Stderr)
+	archive := offline.Archive{Dir: b.ArchiveDir, BackupDirs: []string{filepath.Dir(b.File), os.Getenv(backupDirVariable)}}
+	verification := offline.Verification{Salt: salt, Archive: archive, Policy: policy}
+	report, err := offline.VerifyBackupIn(ctx, workDir, b.File, keys, verification, os.Stderr)
 	if errors.Is(err, syscall.EROFS) || errors.Is(err, syscall.ENOSPC) {
 		err = fmt.Errorf("%w. Verification needs to write a temporary database in %s: give --work-dir another directory", err, workDir)
 	}
 	if err != nil {
 		code, verdict := offline.VerifyCode(err), "FAILED"
-		if code == offline.VerifyUsage {
+		if code == offline.VerifyUsage || envelope.LacksKey(err) {
 			verdict = "NOT JUDGED"
 		} else {
 			err = errors.Join(err, visible.ErrorOfLines(adviceOnFailedBackup))
@@ -164,7 +198,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	if b.Until != nil {
 		return exit.Usage{Err: errors.New("--until is for the URL of an offsite store, and not for a backup file")}
 	}
-	secrets, salt, err := b.read()
+	keys, salt, err := b.read()
 	if err != nil {
 		return err
 	}
@@ -172,11 +206,11 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	if err != nil {
 		return err
 	}
-	dataKeys, _ := readDataKeys() // A backup file is restored without them, and the node's start names what is wrong with them.
 	node.CollectLess()
 	report, err := offline.RestoreBackup(ctx, offline.RestoreFlags{
-		DataDir: b.DataDir, File: b.File, Secrets: secrets, Salt: salt, SameCluster: b.SameCluster, Epoch: b.Epoch, Rehearsal: b.Rehearsal,
-		Advertise: b.Advertise, ArchiveDir: b.ArchiveDir, Terminal: os.Stderr, Lookup: os.LookupEnv, DataKeys: dataKeys,
+		DataDir: b.DataDir, File: b.File, Secrets: keys.Secrets, Salt: salt, SameCluster: b.SameCluster, Epoch: b.Epoch, Rehearsal: b.Rehearsal,
+		Advertise: b.Advertise, ArchiveDir: b.ArchiveDir, Terminal: os.Stderr, Lookup: os.LookupEnv, DataKeys: keys.Data,
+		BackupDir: os.Getenv(backupDirVariable),
 	})
 	if err != nil {
 		return err
@@ -191,6 +225,9 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	}
 	if report.WithoutArchives {
 		visible.Eprintln("  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal (an entry that records all balances).")
+	}
+	if report.ArchiveDir != "" && b.ArchiveDir == "" {
+		visible.Eprintf("  The node reads its archive from %s. Before you add nodes, move those files to a directory that all nodes share, and set COFFER_ARCHIVE_DIR.\n", report.ArchiveDir)
 	}
 	if report.MissingDataKey != "" {
 		visible.Eprintf("warning: the node will not start yet, because %s. Find that key; the restore need not be repeated.\n", report.MissingDataKey)

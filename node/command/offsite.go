@@ -59,12 +59,21 @@ func addressOf(url string) (offsite.Address, error) {
 }
 
 func readDataKeys() (*secret.DataKeys, error) {
+	keys, err := givenDataKeys()
+	if err == nil && keys == nil {
+		return nil, exit.Usage{Err: errors.New("an offsite store is encrypted: set COFFER_DATA_KEY or COFFER_DATA_KEY_FILE as for the nodes")}
+	}
+	return keys, err
+}
+
+// givenDataKeys returns nil if the environment has none.
+func givenDataKeys() (*secret.DataKeys, error) {
 	text, err := keystore.ReadSecret(os.LookupEnv, "COFFER_DATA_KEY", "QPAYNET_ENCRYPTION_KEY")
 	if err != nil {
 		return nil, exit.Usage{Err: err}
 	}
 	if text == "" {
-		return nil, exit.Usage{Err: errors.New("an offsite store is encrypted: set COFFER_DATA_KEY or COFFER_DATA_KEY_FILE as for the nodes")}
+		return nil, nil
 	}
 	keys, err := secret.NewDataKeys(string(text))
 	if err != nil {

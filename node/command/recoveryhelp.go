@@ -4,8 +4,9 @@ package command
 
 // Help says what a backup costs the node, and how to compare two backups.
 func (backupCreateCommand) Help() string {
-	return `The command prints the file's SHA-256, as sha256sum does. The rows in the file are compressed, but the tool zstd cannot read it.
-Without encryption, the same program writes the same bytes for the same state on every node.
+	return `The command prints the file's SHA-256, as sha256sum does. In production the file is encrypted under the current data key, or to the node's
+COFFER_BACKUP_RECIPIENT if that is set. The audit log records how. The rows in the file are compressed, but the tool zstd cannot read it.
+With --unencrypted, the same program writes the same bytes for the same state on every node.
 
 While the backup runs, state.db grows by what is written meanwhile. A node makes one backup at a time. If a scheduled backup is running,
 this command waits for up to 10 seconds, and then fails with backup_busy.
@@ -17,6 +18,7 @@ Each backup adds a line to the audit log, so two backups in a row always differ.
 // Help says how to find the newest backup.
 func (backupInspectCommand) Help() string {
 	return `The command checks only the file's header. It also lists the archive files that belong to the backup.
+Without the key of an encrypted file, it says only which key is needed.
 
 Of several backups of one cluster, the one with the highest index has the most writes, whichever node made it.
 The name of a scheduled backup ends with its time in UTC. Copy the file that you choose to a safe place, because a restored node adds newer ones.`
@@ -30,8 +32,11 @@ coffer backup verify checks the store in full.`
 
 // Help says what a verification leaves on the disk, and lists its exit codes.
 func (backupVerifyCommand) Help() string {
-	return `The command builds the whole database in a folder named coffer-verify-..., which is not encrypted.
-It removes that folder at the end. If it is killed, delete the folder yourself.
+	return `An encrypted file opens with any key in COFFER_DATA_KEY, or with --key-file. If history was archived, the command checks the copies in
+the folder archive-copies beside the file or in COFFER_BACKUP_DIR. It reads a file that has no copy from --archive-dir.
+
+The command builds the whole database in a folder named coffer-verify-..., which is not encrypted, and removes it at the end.
+If the command is killed, the next verification in that directory removes the folder.
 
 With a URL, the command restores the newest base backup and the archive, replays the log to its end, and checks the result.
 It needs COFFER_DATA_KEY and COFFER_HMAC_KEY for that.
@@ -39,10 +44,11 @@ It needs COFFER_DATA_KEY and COFFER_HMAC_KEY for that.
 The first check that fails decides the exit code:
 
   0  everything holds
-  1  a file cannot be read
+  1  a file cannot be read, or no key is given for it
   2  a flag is wrong, the backup or its key file does not exist,
      or no checkpoint meets --policy
-  3  the Merkle tree is wrong, or the offsite store refuses the keys
+  3  the Merkle tree is wrong, or the file or the offsite store needs
+     another key
   4  the hash chain is broken, the HMAC key of a file is wrong,
      or the offsite store or the key service cannot be reached
   5  the balances are wrong
@@ -77,6 +83,8 @@ and give auditors and witnesses the new output of coffer audit policy. The comma
 With the recovery folder, the command adds this machine's name and addresses to the API's certificate. Add any other name with
 coffer cert renew --host NAME. If you use a node's configuration bundle at a new address instead, see --new-authority of that command.
 
+A restore from a file decrypts the copies of the archive, from the folder archive-copies beside the file or in COFFER_BACKUP_DIR, into
+--archive-dir. Without that flag it puts them into the data directory, where the node finds them.
 If the archive is missing, the command checks only the entries that are not archived, and compares the balances with the seals among them.
 From an offsite store it verifies the base backup, but not the writes that it replays. The report names the rest as not covered.
 
@@ -125,7 +133,8 @@ With --archive-dir it also fetches the archive, and moves a file that an erasure
 // Help says how much a damaged copy may lack.
 func (backupSalvageCommand) Help() string {
 	return `The copy lacks the entries since state.db was last written, and the command names them if it can read the log. It then runs the checks
-that need neither the HMAC key nor the archive, and lists the places that it could not read.
+that need neither the HMAC key nor the archive, and lists the places that it could not read. The copy is encrypted like any backup of the node,
+so give --config with the node's configuration.
 
 If the copy fails its checks, it is marked as damaged and the exit code is 7. Rows are compressed together, so one bad bit can cost
 32 entries of the hash chain, or 1,024 rows of a table. Nothing can be salvaged if the few pages that describe the state are lost.

@@ -14,7 +14,7 @@ import (
 
 type repairCommand struct {
 	From []string `name:"from" type:"existingfile" sep:"none" placeholder:"BACKUP" help:"A backup of this cluster to repair from. The node's own log supplies the writes made since."`
-	Key  string   `name:"key-file" type:"existingfile" placeholder:"FILE" help:"File with the secret key of encrypted backups, including scheduled backups."`
+	Key  string   `name:"key-file" type:"existingfile" placeholder:"FILE" help:"File with the secret key of backups that are encrypted to a recipient, including scheduled backups."`
 	node.Config
 }
 

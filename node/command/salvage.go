@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"io"
+	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/alecthomas/kong"
 
@@ -15,24 +17,40 @@ import (
 )
 
 type backupSalvageCommand struct {
-	DataDir    string   `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of a stopped node."`
-	File       string   `arg:"" type:"path" help:"Backup file to create, on another disk."`
-	Recipients []string `name:"recipient" placeholder:"RECIPIENT" help:"Encrypt the backup with this public key from coffer backup key. Repeat the flag for several keys."`
+	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory of a stopped node."`
+	File    string `arg:"" type:"path" help:"Backup file to create, on another disk."`
+	encryption
+}
+
+// policy reads the node's configuration. It asks no key service unless the data key may be needed.
+func (b *backupSalvageCommand) policy() (policy offline.BackupPolicy, err error) {
+	policy.Configured = strings.FieldsFunc(os.Getenv("COFFER_BACKUP_RECIPIENT"), func(r rune) bool { return r == ',' })
+	if len(b.Recipients)+len(policy.Configured) == 0 && !b.Unencrypted {
+		policy.Given, err = givenDataKeys()
+	}
+	return policy, err
 }
 
 func (b *backupSalvageCommand) Run(ctx context.Context, build Build) error {
 	if filepath.Dir(b.File) == kong.ExpandPath(b.DataDir) {
 		return exit.Usage{Err: errors.New("<file> is in the data directory: put it on another disk")}
 	}
+	policy, err := b.policy()
+	if err != nil {
+		return err
+	}
 	var report offline.SalvageReport
-	err := operator.WriteBackupFile(b.File, func(file io.Writer) (err error) {
-		report, err = offline.Salvage(ctx, b.DataDir, file, b.Recipients, build.Version)
+	err = operator.WriteBackupFile(b.File, func(file io.Writer) (err error) {
+		report, err = offline.Salvage(ctx, b.DataDir, file, policy, b.order(), build.Version)
 		return err
 	})
 	if err != nil {
 		return err
 	}
 	visible.Printf("%s has the state at entry %d.\n", b.File, report.Index)
+	if report.DataKey != "" {
+		visible.Printf("It is encrypted under the data key with fingerprint %s.\n", report.DataKey)
+	}
 	switch {
 	case report.LastInLog == 0:
 		visible.Println("The file lacks any write that was confirmed after state.db was last saved. The log does not show how many there were.")

@@ -31,7 +31,8 @@ shown as PROBLEM. Such a finding raises no alarm and does not change /readyz. In
     store. Or only some have TLS, an API on loopback, mail, an archive, a bank connection, --wan or --offsite-wait.
   - clients: the node is not ready, or clients would refuse its certificate, now or after a restart.
   - credentials: a certificate is about to expire or a key cannot sign, and no alarm says so.
-  - backups: the directory is unusable, the last backup has failed, or the newest one is gone or has changed its size.
+  - backups: the directory is unusable, the last backup has failed, the newest one is gone or has changed its size,
+    or an archive file has no copy there.
   - offsite: the node cannot use the offsite store, or the store is ten seconds behind or has no restore-tested backup.
   - removed: the cluster has gone on without this node.
   - former-node: a node from before a recovery is running.

@@ -27,7 +27,12 @@ func (d detailed) printVerdict(out io.Writer, verdict string, r *offline.BackupR
 	if r.Rehearsal {
 		_, _ = visible.Fprintln(out, "  rehearsal:    yes, this data belongs to a test restore and never becomes a live node")
 	}
-	if len(r.Archives) > 0 {
+	if r.DataKey != "" {
+		_, _ = visible.Fprintf(out, "  data key:     %s\n", r.DataKey)
+	}
+	if r.ArchiveCopies > 0 {
+		_, _ = visible.Fprintf(out, "  archive:      %d of its %d files were read from their copies in the backup directory\n", r.ArchiveCopies, len(r.Archives))
+	} else if len(r.Archives) > 0 {
 		_, _ = visible.Fprintf(out, "  archive:      %d files belong to it but are not in the backup; a node reads them from its --archive-dir\n", len(r.Archives))
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 
 	"coffer/node"
+	"coffer/node/datadir"
 	"coffer/node/offline"
 	"coffer/snapshot/audit"
 	"coffer/store/visible"
@@ -73,7 +74,7 @@ func (v *verifyNodeCommand) Run(ctx context.Context) error {
 	}
 	node.CollectLess()
 	code, err := offline.VerifyCommand(ctx, offline.VerifyFlags{
-		DataDir: v.DataDir, SaltFile: v.SaltFile, Archive: offline.Archive{Dir: v.ArchiveDir, Optional: v.quick}, Policy: policy,
+		DataDir: v.DataDir, SaltFile: v.SaltFile, Archive: offline.Archive{Dir: datadir.ArchiveDirOf(v.DataDir, v.ArchiveDir), Optional: v.quick}, Policy: policy,
 		Only: v.Only, JSON: v.JSON, Verbose: v.Verbose, Out: os.Stdout, Progress: os.Stderr,
 	}, os.LookupEnv)
 	if err != nil || code != 0 {

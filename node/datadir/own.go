@@ -15,6 +15,18 @@ import (
 // BackupCheckDir is where a node verifies a scheduled backup.
 const BackupCheckDir = "backup-check"
 
+// RestoredArchiveDir gets the archive files of a restore that was given no archive directory.
+const RestoredArchiveDir = "restored-archive"
+
+// ArchiveDirOf returns the archive directory of a node: the configured one, or else one that its restore has made.
+func ArchiveDirOf(dataDir, configured string) string {
+	restored := filepath.Join(dataDir, RestoredArchiveDir)
+	if configured != "" || isMissing(restored) {
+		return configured
+	}
+	return restored
+}
+
 // RepairDir is where a repair or a recovery builds a state.
 const RepairDir = "repair-build"
 
@@ -79,7 +91,7 @@ func (d *DataDir) Leave() error {
 func (d *DataDir) Clear() error {
 	err := d.remove(slices.Concat(attemptFiles, d.attemptSecrets()))
 	if err == nil {
-		err = d.clearSnapshots()
+		err = errors.Join(d.clearSnapshots(), os.RemoveAll(d.File(RestoredArchiveDir)))
 	}
 	if err != nil {
 		return fmt.Errorf("clear %s: %w", d.Path, err)
@@ -172,7 +184,7 @@ func (d *DataDir) checkEmpty() error {
 
 // checkOnlyAttempt refuses a half-made directory into which somebody has put a file.
 func (d *DataDir) checkOnlyAttempt() error {
-	allowed := []string{LockFile, VolumeDir, SnapshotDir, SecretsDir, MakingFile, AttemptFile, AttemptFile + Unfinished}
+	allowed := []string{LockFile, VolumeDir, SnapshotDir, SecretsDir, RestoredArchiveDir, MakingFile, AttemptFile, AttemptFile + Unfinished}
 	aside, err := d.attemptSnapshots()
 	if err != nil {
 		return fmt.Errorf("read directory %s: %w", d.Path, err)

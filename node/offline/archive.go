@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm/audit/archive"
 	"coffer/ledgerchain"
+	"coffer/node/envelope"
 	"coffer/snapshot"
 	"coffer/store"
 )
@@ -18,6 +19,8 @@ type Archive struct {
 	// Optional lets a verification without Dir leave out what needs a file, so that a restore or a
 	// scheduled backup never waits for years of history. The chain is then verified from the border on.
 	Optional bool
+	// BackupDirs are where the verification of a backup file looks for copies of the archive files.
+	BackupDirs []string
 }
 
 // ArchiveFile is a file that belongs to a backup, which does not contain it.
@@ -28,12 +31,15 @@ type ArchiveFile struct {
 }
 
 // archivesOf lists the files of a container, which it reads from its start.
-func archivesOf(container *os.File, secrets []string) (listed []ArchiveFile, err error) {
+func archivesOf(container *os.File, keys envelope.Keys) ([]store.ArchiveFile, error) {
 	if _, err := container.Seek(0, io.SeekStart); err != nil {
 		return nil, err
 	}
-	files, err := snapshot.Archives(container, secrets)
-	return listedFiles(files), err
+	stream, _, err := keys.Open(container)
+	if err != nil {
+		return nil, err
+	}
+	return snapshot.Archives(stream, nil)
 }
 
 func listedFiles(files []store.ArchiveFile) (listed []ArchiveFile) {

@@ -17,6 +17,7 @@ import (
 	"coffer/ledgerchain/rules"
 	"coffer/node/datadir"
 	"coffer/node/display"
+	"coffer/node/envelope"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/snapshot"
@@ -28,6 +29,7 @@ import (
 type BackupReport struct {
 	File      string           `json:"file"`
 	Encrypted bool             `json:"encrypted"`
+	DataKey   string           `json:"dataKey,omitempty"` // the fingerprint of the data key under which it is encrypted
 	Verified  bool             `json:"verified"`
 	Keyed     bool             `json:"keyedHashesVerified"` // which takes the salt
 	ClusterID string           `json:"clusterId"`
@@ -48,6 +50,10 @@ type BackupReport struct {
 	Rows      []snapshot.Count `json:"rows,omitempty"`
 	// Archives are the files that have the history which the backup does not contain.
 	Archives []ArchiveFile `json:"archives,omitempty"`
+	// ArchiveCopies is how many of them were read from their copies in a backup directory.
+	ArchiveCopies int `json:"archiveCopies,omitempty"`
+	// ArchiveDir is where a restore has put those.
+	ArchiveDir string `json:"archiveDir,omitempty"`
 	// WithoutArchives says that it was verified without them: the chain from their end on, and the balances against the latest seal.
 	WithoutArchives bool `json:"verifiedWithoutArchives,omitempty"`
 	// MissingDataKey says why no node would start on the restored directory with the data keys that the restore was given.
@@ -78,49 +84,76 @@ func reportOf(path string, h snapshot.Header, encrypted bool) BackupReport {
 }
 
 // InspectBackup reads what a container says about itself, and believes it.
-func InspectBackup(path string, secrets []string) (r BackupReport, err error) {
+func InspectBackup(path string, keys envelope.Keys) (BackupReport, error) {
+	r, _, err := inspectBackup(path, keys)
+	return r, err
+}
+
+// inspectBackup also returns the records of the archive files.
+func inspectBackup(path string, keys envelope.Keys) (r BackupReport, archives []store.ArchiveFile, err error) {
 	file, err := os.Open(path)
 	if err != nil {
-		return r, exit.Usage{Err: err}
+		return r, nil, exit.Usage{Err: err}
 	}
-	h, encrypted, err := snapshot.Inspect(file, secrets)
-	if r = reportOf(path, h, encrypted); err == nil {
-		r.Archives, _ = archivesOf(file, secrets) // Whether rows are sound is for VerifyBackup.
+	var h snapshot.Header
+	stream, label, err := keys.Open(file)
+	if err == nil {
+		h, _, err = snapshot.Inspect(stream, nil)
 	}
-	return r, errors.Join(containerError(err), file.Close())
+	if err == nil {
+		archives, _ = archivesOf(file, keys) // Whether rows are sound is for VerifyBackup.
+	}
+	r = reportOf(path, h, label.Encrypted)
+	r.DataKey, r.Archives = label.DataKey, listedFiles(archives)
+	return r, archives, errors.Join(containerError(err), file.Close())
 }
 
 // VerifyBackup recomputes everything in a container that can be: the frames, the
-// rows, the chain, the books and the invariants. It needs neither a node nor,
-// but for keyed hashes, a key.
-func VerifyBackup(ctx context.Context, path string, secrets []string, given Verification, terminal *os.File) (BackupReport, error) {
-	return VerifyBackupIn(ctx, filepath.Dir(path), path, secrets, given, terminal)
+// rows, the chain, the books and the invariants. It needs no node.
+func VerifyBackup(ctx context.Context, path string, keys envelope.Keys, given Verification, terminal *os.File) (BackupReport, error) {
+	return VerifyBackupIn(ctx, filepath.Dir(path), path, keys, given, terminal)
 }
 
-// VerifyBackupIn builds the state of the container in a scratch directory.
-func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string, given Verification, terminal *os.File) (r BackupReport, err error) {
-	schema, err := fsm.Schema(modules.All())
+// VerifyBackupIn builds the state of the container in a new folder below workDir.
+func VerifyBackupIn(ctx context.Context, workDir, path string, keys envelope.Keys, given Verification, terminal *os.File) (BackupReport, error) {
+	r, archives, err := inspectBackup(path, keys)
 	if err != nil {
 		return r, err
 	}
-	file, err := os.Open(path)
-	if err != nil {
-		return r, exit.Usage{Err: err}
+	copies, err := findArchiveCopies(archives, keys, given.Archive.BackupDirs...)
+	if err != nil && given.Archive.Dir == "" {
+		return r, err
 	}
-	_, encrypted, err := snapshot.Inspect(file, secrets)
-	archives, _ := archivesOf(file, secrets) // What is wrong with its rows is found below.
-	if err == nil {
-		_, err = file.Seek(0, io.SeekStart)
-	}
+	err = inScratch(workDir, func(scratch string) (err error) {
+		given.Archive.Dir, r.ArchiveCopies, err = copies.forVerification(ctx, given.Archive.Dir, scratch)
+		if err != nil {
+			return err
+		}
+		return r.verify(ctx, scratch, keys, given, terminal)
+	})
+	return r, err
+}
+
+// verify completes the report of an inspection.
+func (r *BackupReport) verify(ctx context.Context, scratch string, keys envelope.Keys, given Verification, terminal *os.File) error {
+	schema, err := fsm.Schema(modules.All())
 	if err != nil {
-		return BackupReport{File: path, Encrypted: encrypted}, errors.Join(containerError(err), file.Close())
+		return err
+	}
+	file, err := os.Open(r.File)
+	if err != nil {
+		return exit.Usage{Err: err}
+	}
+	read, hashOfFile := hashing(file, r.Encrypted)
+	stream, _, err := keys.Open(read)
+	if err != nil {
+		return errors.Join(containerError(err), file.Close())
 	}
 	bar := display.NewProgressBar(terminal)
 	given.Progress = bar.Show
 	var checked VerifyReport
-	read, hashOfFile := hashing(file, encrypted)
-	summary, err := snapshot.Verify(ctx, read, snapshot.Verification{
-		Dir: scratch, Schema: schema, Sums: Sums, Newest: fsm.NewestVersion, Secrets: secrets,
+	summary, err := snapshot.Verify(ctx, stream, snapshot.Verification{
+		Dir: scratch, Schema: schema, Sums: Sums, Newest: fsm.NewestVersion,
 		Progress: func(step string, done, total int64) { bar.Show(step, uint64(done), uint64(max(0, total))) },
 		Check:    CheckState(ctx, given, &checked), Legacy: (&conversion{progress: display.NewProgressLines(nil)}).migration(ctx),
 	})
@@ -128,12 +161,11 @@ func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string,
 	if err == nil {
 		_, err = io.Copy(io.Discard, read) // what encryption has behind the end
 	}
-	r = reportOf(path, summary.Header, encrypted)
 	r.SHA256, r.Bytes, r.Sums, r.Rows = hashOfFile(summary), summary.Bytes, summary.Footer.Sums, summary.Footer.Counts
-	r.FileSHA256, r.Verified, r.Archives = r.SHA256, err == nil, archives
-	r.Keyed, r.WithoutArchives = r.Verified && given.Salt != "", len(archives) > 0 && given.Archive.Dir == ""
+	r.FileSHA256, r.Verified = r.SHA256, err == nil
+	r.Keyed, r.WithoutArchives = r.Verified && given.Salt != "", len(r.Archives) > 0 && given.Archive.Dir == ""
 	r.takeCoverage(&checked)
-	return r, errors.Join(containerError(err), file.Close())
+	return errors.Join(containerError(err), file.Close())
 }
 
 // hashing returns a reader of a container, and its SHA-256 once all is read. Only an encrypted file needs a hash beside that of its stream.
@@ -208,6 +240,8 @@ func VerifyCode(err error) int {
 		return VerifyOK
 	case errors.As(err, &found):
 		return found.code
+	case errors.As(err, &refusal) && envelope.LacksKey(err):
+		return exit.ExitRefused
 	case errors.As(err, &usage), errors.Is(err, snapshot.ErrNewer), !errors.As(err, &refusal):
 		return VerifyUsage
 	}

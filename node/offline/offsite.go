@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"os"
 	"path/filepath"
 	"time"
 
@@ -88,11 +87,14 @@ func VerifyOffsite(ctx context.Context, f OffsiteFlags) (report OffsiteReport, e
 	if err != nil {
 		return report, err
 	}
-	scratch, err := os.MkdirTemp(f.WorkDir, "coffer-verify-")
-	if err != nil {
-		return report, err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
+	err = inScratch(f.WorkDir, func(scratch string) (err error) {
+		report, err = verifyOffsiteIn(ctx, scratch, f, from, goal)
+		return err
+	})
+	return report, err
+}
+
+func verifyOffsiteIn(ctx context.Context, scratch string, f OffsiteFlags, from *source, goal offsite.Goal) (report OffsiteReport, err error) {
 	o := from.replayOptions(ctx, scratch)
 	o.Strict = true
 	o.Check = nil // The checks of the replayed state cover the base.

@@ -134,10 +134,7 @@ func (s *source) rehearseArchive(ctx context.Context, db *store.DB, dir, dataDir
 		return false, s.fetchArchive(ctx, db, dir, dataDir)
 	}
 	disk := store.NewArchiveDisk(dir)
-	lacking := slices.DeleteFunc(needed, func(f store.ArchiveFile) bool {
-		_, err := disk.Present(ctx, f)
-		return err == nil || errors.Is(err, store.ErrSuperseded)
-	})
+	lacking := slices.DeleteFunc(needed, func(f store.ArchiveFile) bool { return isPresent(ctx, disk, f) })
 	if len(lacking) > 0 {
 		s.warn(fmt.Errorf("%s lacks %d of the archive's files, such as %s, and a test restore adds no files to a directory that is in use; to download them, give an empty directory as --archive-dir",
 			dir, len(lacking), lacking[0].Name()))

@@ -8,6 +8,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 
 	"coffer/cluster"
 	"coffer/fsm"
@@ -15,6 +16,7 @@ import (
 	"coffer/http/api/secret"
 	"coffer/node/datadir"
 	"coffer/node/display"
+	"coffer/node/envelope"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/listen"
@@ -32,9 +34,10 @@ type RestoreFlags struct {
 	Rehearsal   bool   // mark the directory for good as that of a node that calls nobody
 	Epoch       uint32 // with SameCluster, above that of every node
 	Advertise   string // of the cluster port; empty for a node without peers
-	ArchiveDir  string // without it, archived history is not verified
+	ArchiveDir  string // gets the copies of the archive files that lie beside File, or in BackupDir
+	BackupDir   string // may be empty
 	Terminal    *os.File
-	// DataKeys may be nil. If no node would start with them, the report says so, and the backup is restored all the same.
+	// DataKeys may be nil. If they open the backup but no node would start with them, the report says so.
 	DataKeys *secret.DataKeys
 	// Lookup is the environment, which has the keys for a backup of 8e3049b; nil for none.
 	Lookup func(string) (string, bool)
@@ -47,7 +50,12 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 	if err := f.check(); err != nil {
 		return r, err
 	}
-	if r, err = InspectBackup(f.File, f.Secrets); err != nil {
+	r, archives, err := inspectBackup(f.File, f.keys())
+	if err != nil {
+		return r, err
+	}
+	copies, err := findArchiveCopies(archives, f.keys(), filepath.Dir(f.File), f.BackupDir)
+	if err != nil && f.ArchiveDir == "" {
 		return r, err
 	}
 	if r.Rehearsal && !f.Rehearsal {
@@ -67,7 +75,11 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 	if f.Rehearsal {
 		d.Identity.ClusterID, f.Advertise = datadir.NewRehearsalID(), ""
 	}
-	applied, err := restore(d, ctx, f, &r)
+	var applied store.Applied
+	err = f.restoreArchive(ctx, copies, &r)
+	if err == nil {
+		applied, err = restore(d, ctx, f, &r)
+	}
 	if err == nil {
 		err = begin(d, applied, datadir.EpochNote{Reason: fmt.Sprintf(restoreReason, r.ClusterID, r.Index), Salvaged: r.Damage != ""})
 		r.ClusterID, r.Epoch = d.Identity.ClusterID, applied.Epoch
@@ -88,6 +100,10 @@ func RestoredFrom(id datadir.Identity) (clusterID string, index uint64) {
 		_, _ = fmt.Sscanf(id.Epoch.Reason, restoreReason, &clusterID, &index) // Another reason leaves the index 0.
 	}
 	return clusterID, index
+}
+
+func (f *RestoreFlags) keys() envelope.Keys {
+	return envelope.Keys{Secrets: f.Secrets, Data: f.DataKeys}
 }
 
 func (f *RestoreFlags) check() error {
@@ -127,9 +143,13 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 		show, finish = bar.Show, bar.Clear
 	}
 	read, hashOfFile := hashing(file, r.Encrypted)
-	summary, applied, err := snapshot.Restore(ctx, read, snapshot.Restoration{
-		DataDir: d.Path, Ignore: []string{datadir.LockFile, datadir.MakingFile, datadir.VolumeDir}, Schema: schema, Stamp: d.Identity.Stamp(), Sums: Sums, Newest: fsm.NewestVersion,
-		Secrets: f.Secrets, ClusterID: d.Identity.ClusterID, SameCluster: f.SameCluster, Epoch: f.Epoch,
+	stream, _, err := f.keys().Open(read)
+	if err != nil {
+		return applied, errors.Join(containerError(err), file.Close())
+	}
+	summary, applied, err := snapshot.Restore(ctx, stream, snapshot.Restoration{
+		DataDir: d.Path, Ignore: []string{datadir.LockFile, datadir.MakingFile, datadir.VolumeDir, datadir.RestoredArchiveDir}, Schema: schema, Stamp: d.Identity.Stamp(), Sums: Sums, Newest: fsm.NewestVersion,
+		ClusterID: d.Identity.ClusterID, SameCluster: f.SameCluster, Epoch: f.Epoch,
 		NodeID: d.Identity.NodeID, Address: address, Check: f.checkRestored(ctx, r, show), Legacy: c.migration(ctx), TakesDamaged: f.Rehearsal,
 		Progress: func(step string, done, total int64) { show(step, uint64(done), uint64(max(0, total))) },
 	})
@@ -184,6 +204,7 @@ func begin(d *datadir.DataDir, applied store.Applied, note datadir.EpochNote) er
 // what the system says is neither.
 func containerError(err error) error {
 	var system *fs.PathError
+	missing, needsDataKey := errors.AsType[*envelope.MissingKeyError](err)
 	switch {
 	case err == nil, errors.As(err, &system), errors.Is(err, store.ErrNoArchive), errors.As(err, new(exit.Usage)), errors.Is(err, snapshot.ErrNoSpace), errors.Is(err, context.Canceled):
 		return err
@@ -191,6 +212,10 @@ func containerError(err error) error {
 		return err
 	case errors.Is(err, snapshot.ErrEncrypted):
 		return exit.Usage{Err: fmt.Errorf("%w: give --key-file", err)}
+	case needsDataKey && len(missing.Given) == 0:
+		return exit.Usage{Err: err}
+	case envelope.LacksKey(err):
+		return &exit.RefusedError{Reason: err.Error(), Cause: err}
 	}
 	if errors.Is(err, snapshot.ErrNewer) {
 		return &exit.RefusedError{Reason: err.Error(), Cause: snapshot.ErrNewer}

@@ -11,8 +11,11 @@ import (
 	"coffer/cluster"
 	"coffer/fsm"
 	"coffer/fsm/modules"
+	"coffer/http/admin"
 	"coffer/node/datadir"
 	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/pki"
 	"coffer/snapshot"
 	"coffer/store"
 )
@@ -29,10 +32,12 @@ type SalvageReport struct {
 	// Lost names the first few places whose rows could not be read, and Places counts them all.
 	Lost   []string
 	Places int
+	// DataKey is the fingerprint of the data key under which the copy is encrypted, if it is.
+	DataKey string
 }
 
 // Salvage copies the state of a stopped node, whatever has happened to its log. It changes nothing in the directory.
-func Salvage(ctx context.Context, dir string, to io.Writer, recipients []string, program string) (SalvageReport, error) {
+func Salvage(ctx context.Context, dir string, to io.Writer, policy BackupPolicy, order admin.BackupOrder, program string) (SalvageReport, error) {
 	identity, err := datadir.ReadIdentity(dir)
 	if errors.Is(err, os.ErrNotExist) {
 		return SalvageReport{}, exit.Refused("%s is not the data directory of a node; check --data-dir", dir)
@@ -53,11 +58,12 @@ func Salvage(ctx context.Context, dir string, to io.Writer, recipients []string,
 		return SalvageReport{}, err
 	}
 	s := &salvage{
-		state: store.Options{Path: filepath.Join(dir, datadir.StateFile), Schema: schema, Stamp: identity.Stamp()},
+		policy: policy,
+		order:  order,
+		state:  store.Options{Path: filepath.Join(dir, datadir.StateFile), Schema: schema, Stamp: identity.Stamp()},
 		copy: snapshot.Salvage{
-			Source:     snapshot.Source{ClusterID: identity.ClusterID, Program: program, Sums: Sums},
-			LedgerID:   identity.LedgerID,
-			Recipients: recipients,
+			Source:   snapshot.Source{ClusterID: identity.ClusterID, Program: program, Sums: Sums},
+			LedgerID: identity.LedgerID,
 		},
 	}
 	log, err := cluster.SurveyLog(ClusterFiles(dir, identity, store.Applied{}))
@@ -71,6 +77,8 @@ func Salvage(ctx context.Context, dir string, to io.Writer, recipients []string,
 	case s.Damage == "":
 		err = s.writeSound(ctx, to)
 	default:
+		// The mode cannot be read from a damaged state. Only coffer dev keeps its data key in the directory.
+		s.policy.IsProduction = policy.Given != nil || isAbsent(filepath.Join(dir, pki.SecretFile(keystore.DataKeyFile)))
 		err = s.writeDamaged(ctx, to)
 	}
 	return s.SalvageReport, err
@@ -78,8 +86,10 @@ func Salvage(ctx context.Context, dir string, to io.Writer, recipients []string,
 
 type salvage struct {
 	SalvageReport
-	state store.Options
-	copy  snapshot.Salvage
+	state  store.Options
+	copy   snapshot.Salvage
+	policy BackupPolicy
+	order  admin.BackupOrder
 }
 
 // findDamage returns the first thing that is known or found to be wrong with the state.
@@ -108,13 +118,19 @@ func (s *salvage) writeSound(ctx context.Context, to io.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
+	v := db.Latest()
+	seal, err := s.policy.SealOf(v, s.order)
+	v.Close()
+	if err != nil {
+		return err
+	}
 	state, err := db.Export()
 	if err != nil {
 		return err
 	}
 	defer state.Close()
-	s.Index = state.Applied().Index
-	return s.copy.WriteSound(ctx, to, state)
+	s.Index, s.DataKey = state.Applied().Index, seal.DataKey
+	return seal.Write(to, func(to io.Writer) error { return s.copy.WriteSound(ctx, to, state) })
 }
 
 func (s *salvage) writeDamaged(ctx context.Context, to io.Writer) error {
@@ -122,12 +138,17 @@ func (s *salvage) writeDamaged(ctx context.Context, to io.Writer) error {
 	if err != nil {
 		return exit.Refused("nothing can be salvaged, because the part of state.db that describes its contents cannot be read: %v; restore a backup instead", err)
 	}
-	s.Index = state.Applied().Index
-	err = s.copy.WriteDamaged(ctx, to, state, s.Damage, func(lost store.Problem) {
-		s.Places++
-		if len(s.Lost) < maxLostPlaces {
-			s.Lost = append(s.Lost, lost.Error())
-		}
-	})
+	seal, err := s.policy.seal(state.Applied().Version, "", s.order)
+	if err == nil {
+		s.Index, s.DataKey = state.Applied().Index, seal.DataKey
+		err = seal.Write(to, func(to io.Writer) error { return s.copy.WriteDamaged(ctx, to, state, s.Damage, s.noteLost) })
+	}
 	return errors.Join(err, state.Close())
+}
+
+func (s *salvage) noteLost(lost store.Problem) {
+	s.Places++
+	if len(s.Lost) < maxLostPlaces {
+		s.Lost = append(s.Lost, lost.Error())
+	}
 }

@@ -75,11 +75,17 @@ func (s *Store) readArchive(ctx context.Context, f store.ArchiveFile, to io.Writ
 		return err
 	}
 	defer o.Close()
-	_, err = io.Copy(to, &verified{from: o, file: f, sum: sha256.New()})
+	_, err = io.Copy(to, VerifiedArchive(o, f))
 	if errors.Is(err, archivefile.ErrDamaged) {
 		return s.Damaged(name, err)
 	}
 	return err
+}
+
+// VerifiedArchive reads the content of an archive file. If that differs from the file's record, the reader ends with an
+// error that wraps archivefile.ErrDamaged.
+func VerifiedArchive(content io.Reader, f store.ArchiveFile) io.Reader {
+	return &verified{from: content, file: f, sum: sha256.New()}
 }
 
 // verified fails in place of io.EOF if the bytes are not those of a file's record.
@@ -105,12 +111,17 @@ func (v *verified) Read(to []byte) (int, error) {
 // FetchArchive puts a file into a directory, unless that has a file of its name and size. It replaces
 // nothing, because the directory may be that of a running cluster.
 func (s *Store) FetchArchive(ctx context.Context, f store.ArchiveFile, dir string) error {
+	return PlaceArchive(ctx, f, dir, func(to io.Writer) error { return s.readArchive(ctx, f, to) })
+}
+
+// PlaceArchive is FetchArchive for a file whose content comes from fill.
+func PlaceArchive(ctx context.Context, f store.ArchiveFile, dir string, fill func(io.Writer) error) error {
 	_, err := store.NewArchiveDisk(dir).Present(ctx, f)
 	switch {
 	case err == nil, errors.Is(err, store.ErrSuperseded):
 		return nil
 	case errors.Is(err, archivefile.ErrDamaged):
-		return exit.Refused("archive file %s is damaged: remove the file and run the command again, which downloads it from the offsite store", filepath.Join(dir, f.Name()))
+		return exit.Refused("archive file %s is damaged: remove the file and run the command again, which fetches it anew", filepath.Join(dir, f.Name()))
 	case !errors.Is(err, fs.ErrNotExist):
 		return err
 	}
@@ -119,7 +130,7 @@ func (s *Store) FetchArchive(ctx context.Context, f store.ArchiveFile, dir strin
 	if err != nil {
 		return fmt.Errorf("fetch the archive: %w", err)
 	}
-	err = s.readArchive(ctx, f, file)
+	err = fill(file)
 	if err == nil {
 		err = errors.Join(file.Chmod(0o400), file.Sync())
 	}

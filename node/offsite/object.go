@@ -10,7 +10,7 @@ import (
 
 	"filippo.io/age"
 
-	"coffer/http/api/secret"
+	"coffer/node/envelope"
 	"coffer/node/offsite/place"
 	"coffer/store"
 )
@@ -18,32 +18,15 @@ import (
 // maxHeader is the most bytes of a header. That of a base lists the files of the archive.
 const maxHeader = 16 << 20
 
-// stanzaType names our way of wrapping the file key in the header of age.
-const stanzaType = "coffer-store"
-
 var errAltered = errors.New("the object was changed, cut short, or stored under another name")
 
-// objectKey is both the recipient and the identity of one object. Nobody without it can wrap a file
-// key, so an object that opens was written by a holder of the store's key, under this name.
-type objectKey struct{ key *secret.Key }
-
-func (k objectKey) Wrap(fileKey []byte) ([]*age.Stanza, error) {
-	return []*age.Stanza{{Type: stanzaType, Body: k.key.SealBytes(fileKey, nil)}}, nil
-}
-
-func (k objectKey) Unwrap(stanzas []*age.Stanza) ([]byte, error) {
-	if len(stanzas) != 1 || stanzas[0].Type != stanzaType {
-		return nil, errAltered
-	}
-	return k.key.OpenBytes(nil, stanzas[0].Body, nil)
-}
-
-func (s *Store) keyOf(name string) (objectKey, error) {
+// keyOf returns the key of one object, which therefore opens only under this name.
+func (s *Store) keyOf(name string) (envelope.Key, error) {
 	if s.key == nil {
-		return objectKey{}, s.Damaged(firstKeyName, place.ErrMissing)
+		return envelope.Key{}, s.Damaged(firstKeyName, place.ErrMissing)
 	}
 	key, err := s.key.For(name)
-	return objectKey{key}, err
+	return envelope.Key{Secret: key}, err
 }
 
 // create stores a header and a body, which may be nil. It fails as Create of the place does, and the object may exist after an error.

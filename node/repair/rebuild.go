@@ -103,10 +103,14 @@ func (r *repair) loadBackup(ctx context.Context, backup, path string) error {
 		return err
 	}
 	defer func() { _ = file.Close() }() // It is only read.
-	header, _, err := snapshot.Inspect(file, r.BackupKeys)
+	stream, _, err := r.BackupKeys.Open(file)
 	if errors.Is(err, snapshot.ErrEncrypted) {
 		return fmt.Errorf("%w; pass the backup's secret key to coffer repair with --key-file", err)
 	}
+	if err != nil {
+		return err
+	}
+	header, _, err := snapshot.Inspect(stream, nil)
 	if err != nil {
 		return err
 	}
@@ -114,7 +118,10 @@ func (r *repair) loadBackup(ctx context.Context, backup, path string) error {
 	if err != nil {
 		return err
 	}
-	whole := io.NewSectionReader(file, 0, size)
+	whole, _, err := r.BackupKeys.Open(io.NewSectionReader(file, 0, size))
+	if err != nil {
+		return err
+	}
 	if r.wasRestoredFrom(header) {
 		return r.restoreAgain(ctx, whole, header, path)
 	}
@@ -135,7 +142,7 @@ func (r *repair) wasRestoredFrom(h snapshot.Header) bool {
 func (r *repair) restoreAgain(ctx context.Context, backup io.Reader, h snapshot.Header, path string) error {
 	id := r.Dir.Identity
 	_, _, err := snapshot.Restore(ctx, backup, snapshot.Restoration{
-		DataDir: filepath.Dir(path), Schema: r.schema, Stamp: id.Stamp(), Sums: offline.Sums, Newest: fsm.NewestVersion, Secrets: r.BackupKeys,
+		DataDir: filepath.Dir(path), Schema: r.schema, Stamp: id.Stamp(), Sums: offline.Sums, Newest: fsm.NewestVersion,
 		ClusterID: id.ClusterID, SameCluster: id.ClusterID == h.ClusterID, Epoch: id.Epoch.Number,
 		NodeID: id.NodeID, Address: id.NodeID, // A node with a port announces its address at its start.
 		Check: offline.CheckWithoutArchive(ctx, r.Salt),

@@ -57,6 +57,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/modules"
 	"coffer/node/datadir"
+	"coffer/node/envelope"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/offsite"
@@ -77,7 +78,7 @@ type Options struct {
 	Addresses []string
 
 	Backups    []string // paths, the best one first
-	BackupKeys []string
+	BackupKeys envelope.Keys
 	// Offsite opens the offsite store. It is nil without one.
 	Offsite func(context.Context) (*offsite.Store, error)
 

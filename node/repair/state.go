@@ -101,7 +101,7 @@ func (r *repair) load(ctx context.Context, stream io.Reader, bytes int64, path s
 		return err
 	}
 	summary, err := snapshot.Load(ctx, stream, path, r.Dir.Identity.Stamp(), snapshot.Verification{
-		Dir: r.Dir.File(datadir.SnapshotDir), Schema: r.schema, Sums: offline.Sums, Newest: fsm.NewestVersion, Secrets: r.BackupKeys,
+		Dir: r.Dir.File(datadir.SnapshotDir), Schema: r.schema, Sums: offline.Sums, Newest: fsm.NewestVersion,
 		Check: offline.CheckWithoutArchive(ctx, r.Salt), CheckRoom: r.checkReserve,
 	})
 	if err != nil {

@@ -12,7 +12,9 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/service/page/pagetest"
 	"coffer/node"
+	"coffer/node/envelope"
 	"coffer/node/offline"
+	"coffer/snapshot"
 )
 
 func operatorSets(b *pagetest.Bank, name, value string) {
@@ -27,7 +29,8 @@ func TestAnAuditorVerifiesAndReadsTheRecord(t *testing.T) {
 	dana := b.Hires("dana", identity.Auditor)
 	b.Wallet(dana, 100)
 	operatorSets(b, "COFFER_HOST_QASH", pagetest.Hostile)
-	b.Enters(dana).Get("/console/ledger").Presses("Download the full backup", "reason", "Year end "+pagetest.Hostile)
+	_, recipient := backupKey(t)
+	b.Enters(dana).Get("/console/ledger").Presses("Download the full backup", "reason", "Year end "+pagetest.Hostile, "recipient", recipient)
 
 	r := pagetest.NewReader(t)
 	r.Open(b.URL + "/console/ledger")
@@ -53,6 +56,15 @@ func TestAnAuditorVerifiesAndReadsTheRecord(t *testing.T) {
 	r.Reads("2 actions with “DANA " + pagetest.Hostile)
 }
 
+func backupKey(t *testing.T) (secret, recipient string) {
+	t.Helper()
+	secret, recipient, err := snapshot.GenerateKey()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return secret, recipient
+}
+
 func TestADownloadedBackupVerifiesAndIsOnTheRecord(t *testing.T) {
 	b := pagetest.Open(t)
 	dana := b.Hires("dana", identity.Auditor)
@@ -62,14 +74,16 @@ func TestADownloadedBackupVerifiesAndIsOnTheRecord(t *testing.T) {
 	if refused := ledger.Presses("Download the full backup", "recipient", "nobody").Reads("No backup was made", "invalid_recipient"); refused.Header.Get("Content-Disposition") != "" {
 		t.Error("a refusal is saved as a backup")
 	}
+	ledger.Presses("Download the full backup", "reason", "Year end", "recipient", " ").Reads("No backup was made", "invalid_recipient")
 	c.Get("/console/cluster").Reads("not completed a backup file", "makes no scheduled backups").Lacks("Step 1")
 
+	secret, recipient := backupKey(t)
 	file := filepath.Join(t.TempDir(), "backup")
-	if err := os.WriteFile(file, []byte(ledger.Presses("Download the full backup", "reason", "Year end").Body), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(ledger.Presses("Download the full backup", "reason", "Year end", "recipient", recipient).Body), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	report, err := offline.VerifyBackup(t.Context(), file, nil, offline.Verification{}, nil)
-	if err != nil || report.Entries == 0 {
+	report, err := offline.VerifyBackup(t.Context(), file, envelope.Keys{Secrets: []string{secret}}, offline.Verification{}, nil)
+	if err != nil || report.Entries == 0 || !report.Encrypted || report.DataKey != "" {
 		t.Fatalf("the backup has %d entries: %v", report.Entries, err)
 	}
 	c.Get("/console/record?q="+report.SHA256).Reads("1 action with", "Year end", dana.ID)

@@ -48,7 +48,7 @@ func (o *Operator) Archive(ctx context.Context, keep bool, out io.Writer, termin
 			return fmt.Errorf("archiving is complete, but the archive file %s is not in place on this node: %s. To see all files, run coffer archive list", f.Name, f.Problem)
 		}
 	}
-	verdict := "The archive is up to date in " + before.Dir + ". Keep a copy of it, and give every node its files: backups do not contain them."
+	verdict := "The archive is up to date in " + before.Dir + ". Every node needs its files."
 	switch {
 	case left > 0:
 		verdict = "Some history is not archived yet, because it needs archive files that were written just now, which you cannot have copied yet. " +

@@ -25,7 +25,7 @@ func TestAReasonThatNoNodeRecordsIsAUsageError(t *testing.T) {
 			want = exit.ExitUsage
 		}
 		_, ofCall := o.Status(t.Context())
-		_, ofStream := o.Backup(t.Context(), io.Discard, nil, nil)
+		_, ofStream := o.Backup(t.Context(), io.Discard, admin.BackupOrder{}, nil)
 		for _, err := range []error{ofCall, ofStream} {
 			if exit.CodeOf(err) != want || want == exit.ExitUsage && !strings.Contains(err.Error(), "COFFER_REASON") {
 				t.Errorf("the reason %q ends with %v", reason, err)

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"coffer/http/admin"
 	"coffer/node/datadir"
 	"coffer/node/display"
 	"coffer/node/exit"
@@ -16,10 +17,10 @@ import (
 
 // CreateBackup asks a running node for a backup and leaves it in a file, which
 // appears when it is whole and durable.
-func CreateBackup(ctx context.Context, dataDir, path string, recipients []string, terminal *os.File) (sum string, err error) {
+func CreateBackup(ctx context.Context, dataDir, path string, order admin.BackupOrder, terminal *os.File) (sum string, err error) {
 	err = WriteBackupFile(path, func(file io.Writer) (err error) {
 		bar := display.NewProgressBar(terminal)
-		sum, err = NewOperator(dataDir).Backup(ctx, file, recipients, func(received int64) { bar.Show("backup", uint64(received), 0) })
+		sum, err = NewOperator(dataDir).Backup(ctx, file, order, func(received int64) { bar.Show("backup", uint64(received), 0) })
 		bar.Clear()
 		return err
 	})

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"net/url"
 	"strings"
 
 	"coffer/http/admin"
@@ -53,9 +52,8 @@ func (o *Operator) Disarm(ctx context.Context, kind, node string) error {
 
 // Backup writes a hot copy of the node's state. What was written must be thrown
 // away after an error.
-func (o *Operator) Backup(ctx context.Context, to io.Writer, recipients []string, progress func(received int64)) (sum string, err error) {
-	query := url.Values{"recipient": recipients}
-	response, err := o.stream(ctx, http.MethodGet, "/admin/v1/backup?"+query.Encode(), nil)
+func (o *Operator) Backup(ctx context.Context, to io.Writer, order admin.BackupOrder, progress func(received int64)) (sum string, err error) {
+	response, err := o.stream(ctx, http.MethodGet, "/admin/v1/backup?"+order.Query().Encode(), nil)
 	if err != nil {
 		return "", err
 	}

@@ -11,7 +11,9 @@ import (
 	"sync"
 	"testing"
 
+	"coffer/http/admin"
 	"coffer/node/command/operator"
+	encryption "coffer/node/envelope"
 	"coffer/node/offline"
 )
 
@@ -92,13 +94,13 @@ func (c *Cluster) copies() map[string]offline.BackupReport {
 	return reports
 }
 
-// Copy takes a backup of a node into a file.
+// Copy takes a backup of a node into a file. It is not encrypted, so that copies of one state have the same bytes.
 func Copy(ctx context.Context, n *Node, path string) (offline.BackupReport, error) {
-	sum, err := operator.CreateBackup(ctx, n.Dir, path, nil, nil)
+	sum, err := operator.CreateBackup(ctx, n.Dir, path, admin.BackupOrder{Unencrypted: true}, nil)
 	if err != nil {
 		return offline.BackupReport{}, err
 	}
-	report, err := offline.InspectBackup(path, nil)
+	report, err := offline.InspectBackup(path, encryption.Keys{})
 	report.SHA256 = sum
 	return report, err
 }

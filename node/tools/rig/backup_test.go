@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -47,6 +48,15 @@ func backUp(t *testing.T, c *Cluster, l *Load, _ *rand.Rand, count int) {
 		l.Settle()
 		c.Agree(l)
 	}
+}
+
+// dataKeyConfig writes a configuration file with the data key of some variables, which opens the backups of production.
+func dataKeyConfig(t testing.TB, variables []string) (path string) {
+	t.Helper()
+	path = filepath.Join(t.TempDir(), "environment")
+	keys := slices.DeleteFunc(slices.Clone(variables), func(v string) bool { return !strings.HasPrefix(v, "COFFER_DATA_KEY=") })
+	check(t, os.WriteFile(path, []byte(strings.Join(keys, "\n")), 0o600))
+	return path
 }
 
 func reportOf(t testing.TB, output string) (r offline.BackupReport) {

@@ -58,7 +58,7 @@ func restoreBackup(b *business, round int) {
 	signed, _ := b.stuck()
 	b.rpc.Inject(always(gethtest.Answer{}), gethtest.Broadcast, "eth_estimateGas")
 	approved := b.pay("2")
-	mustRun(b, "backup", "create", "--data-dir", n.Dir, path)
+	mustRun(b, "backup", "create", "--data-dir", n.Dir, "--unencrypted", path)
 	b.rpc.Heal()
 	signed, approved = b.paid(signed), b.paid(approved)
 	forgotten, address := b.paid(b.pay("3")), b.provision(user)

@@ -172,7 +172,7 @@ func TestT28ADamagedStateIsSalvagedOnlyForARehearsal(t *testing.T) {
 	backup := filepath.Join(t.TempDir(), "backup")
 	expect := func(code int, words string, arguments ...string) {
 		t.Helper()
-		got, said := Run(t, arguments...)
+		got, said := Run(t, append(arguments, "--config", dataKeyConfig(t, s.env))...)
 		if got != code || !strings.Contains(said, words) {
 			t.Fatalf("%v ends with %d, want %d and %q\n%s", arguments, got, code, words, said)
 		}

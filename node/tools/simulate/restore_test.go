@@ -61,7 +61,7 @@ func (w *world) backUp(step) {
 	for _, t := range w.tenants {
 		b.marks[t] = t.mark()
 	}
-	_, err := operator.CreateBackup(w.ctx, w.dataDir, b.file, nil, nil)
+	_, err := operator.CreateBackup(w.ctx, w.dataDir, b.file, admin.BackupOrder{}, nil)
 	w.must(err)
 	point, err := offsite.ParsePoint(w.callerOf("").call(http.MethodGet, "/api/veilnetx-ledger/head", nil, nil).header.Get("Coffer-Index"))
 	w.must(err)
@@ -94,7 +94,9 @@ func (w *world) restore(s step) {
 	isFromStore := s.arguments[0] == "from-store" && w.takeOver(b, restored)
 	w.stop()
 	if !isFromStore {
-		_, err := offline.RestoreBackup(w.ctx, offline.RestoreFlags{DataDir: restored, File: b.file, Salt: keystore.Secret(w.salt()), ArchiveDir: w.path("archive")})
+		keys, err := secret.NewDataKeys(strings.Join(w.dataKeys, ","))
+		w.must(err)
+		_, err = offline.RestoreBackup(w.ctx, offline.RestoreFlags{DataDir: restored, File: b.file, DataKeys: keys, Salt: keystore.Secret(w.salt()), ArchiveDir: w.path("archive")})
 		w.must(err)
 	}
 	if !isFromStore && w.store != nil {

@@ -4,6 +4,8 @@ import (
 	"crypto/rand"
 	"path/filepath"
 
+	"coffer/http/admin"
+	"coffer/http/api/secret"
 	"coffer/node"
 	"coffer/node/command/operator"
 	"coffer/node/offline"
@@ -21,7 +23,7 @@ func Secrets() (variables []string) {
 func (b *Bank) BacksUp() string {
 	b.T.Helper()
 	path := filepath.Join(b.T.TempDir(), "backup")
-	if _, err := operator.CreateBackup(b.T.Context(), b.config.DataDir, path, nil, nil); err != nil {
+	if _, err := operator.CreateBackup(b.T.Context(), b.config.DataDir, path, admin.BackupOrder{}, nil); err != nil {
 		b.T.Fatal(err)
 	}
 	return path
@@ -32,7 +34,8 @@ func (b *Bank) Restored(backup string, changes ...func(*node.Config)) *Bank {
 	b.T.Helper()
 	c := b.config
 	c.DataDir = b.T.TempDir()
-	if _, err := offline.RestoreBackup(b.T.Context(), offline.RestoreFlags{DataDir: c.DataDir, File: backup}); err != nil {
+	keys, _ := secret.NewDataKeys(string(c.Secrets.Data)) // A node in development needs none.
+	if _, err := offline.RestoreBackup(b.T.Context(), offline.RestoreFlags{DataDir: c.DataDir, File: backup, DataKeys: keys}); err != nil {
 		b.T.Fatal(err)
 	}
 	for _, change := range changes {
