@@ -64,7 +64,7 @@ var clientDifferences = []difference{
 // requestDifferences are the calls of the released client for Go that make another request today.
 var requestDifferences = []difference{
 	{`^(CaptureHold|Reverse) sent .*, and now sends nothing\s*$`, "without an amount or postings they took all the money, and now need All for that"},
-	{`^\w+ sent GET \S+, and now sends nothing\s*$`, "a filter without a value listed everybody's rows, and is refused now"},
+	{`^\w+ sent GET \S+ ?, and now sends nothing\s*$`, "a filter without a value listed everybody's rows, and is refused now"},
 }
 
 // apiDifferences concern the OpenAPI documents.
