@@ -200,9 +200,8 @@ func TestAPageExaminesABoundedNumberOfRows(t *testing.T) {
 	})
 }
 
-// An erased row keeps its entry and its links but not whose they are: a history
-// ends there.
-func TestAnErasedRowEndsAHistory(t *testing.T) {
+// This row keeps its entry and its links, but nothing says whose they are, as after an erasure by version 1.
+func TestAHistoryGoesOnPastAnErasedRowWithoutKeptLegs(t *testing.T) {
 	b := newVault(t, fsmtest.Options{Unchecked: true})
 	for i := range 6 {
 		pay(b, leg{"a", "b", ledger.Amount(i + 1)})
@@ -211,10 +210,10 @@ func TestAnErasedRowEndsAHistory(t *testing.T) {
 	b.Read(func(v *store.View) {
 		f := ledger.FactAt(v, 3)
 		b.Equal([]any{f.Erased, f.Kind, len(f.Legs)}, []any{true, "transfer", 0})
-		b.Equal(read(t, history(v, "a"), nil, 2, every), []place{{7, 0}, {6, 0}, {5, 0}})
-		b.Equal(read(t, history(v, "ann"), nil, 3, every), []place{{7, 1}, {7, 0}, {6, 1}, {6, 0}, {5, 1}, {5, 0}})
-		_, _, err := history(v, "a").Page(cursor(place{4, 0}), 5, every)
-		b.Equal(errors.Is(err, store.ErrCursor), true)
+		b.Equal(read(t, history(v, "a"), nil, 2, every), []place{{7, 0}, {6, 0}, {5, 0}, {3, 0}, {2, 0}, {1, 1}})
+		b.Equal(read(t, history(v, "b"), nil, 2, every), []place{{7, 1}, {6, 1}, {5, 1}, {3, 1}, {2, 1}})
+		b.Equal(read(t, history(v, "ann"), nil, 3, every), []place{{7, 1}, {7, 0}, {6, 1}, {6, 0}, {5, 1}, {5, 0}, {3, 1}, {3, 0}, {2, 1}, {2, 0}, {1, 1}})
+		b.Equal(read(t, history(v, "a"), cursor(place{4, 0}), 5, every), []place{{3, 0}, {2, 0}, {1, 1}})
 		b.Equal(read(t, history(v, "a"), cursor(place{3, 0}), 5, every), []place{{2, 0}, {1, 1}}) // what was given before still leads on
 	})
 }

@@ -3,6 +3,7 @@ package ledger
 import (
 	"encoding/binary"
 	"iter"
+	"slices"
 
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -107,7 +108,11 @@ func (h History) start(after store.Cursor) (position, error) {
 // holds tells that a row is part of this history, so that nobody walks from a
 // row of somebody else.
 func (h History) holds(p position) bool {
-	f := FactAt(h.r, p.height-1)
+	f := BookedAt(h.r, p.height-1)
+	if f.Erased { // It may have been erased after the cursor was given out.
+		links, _ := h.earlier(&f)
+		return len(links) > 0
+	}
 	return p.leg < len(f.Legs) && h.owns(f.Legs[p.leg].Account) || p.leg == 0 && h.caused(&f)
 }
 
@@ -150,19 +155,29 @@ func (h History) Entries(below uint64) iter.Seq[*Fact] {
 	if below > h.last {
 		return h.rows(h.last)
 	}
-	f := FactAt(h.r, below-1)
-	return h.rows(h.earlier(&f))
+	f := BookedAt(h.r, below-1)
+	links, _ := h.earlier(&f)
+	return h.rows(links...)
 }
 
-// rows visits the entries of a history from one of them on, following the links.
-func (h History) rows(height uint64) iter.Seq[*Fact] {
+// rows visits the entries of a history from the highest of some heights on, following the links. It leaves out erased entries.
+//
+// An erased row may leave open which of its links belongs to this history, so all that may are kept as candidates. The highest
+// candidate that proves to be part of the history is the right one, because a link never skips a row of its own history.
+func (h History) rows(heights ...uint64) iter.Seq[*Fact] {
 	return func(yield func(*Fact) bool) {
-		for height != 0 && !h.archivedBefore(height) {
-			f := FactAt(h.r, height-1)
-			if store.Time(f.Entry.Time) < h.since || !yield(&f) {
+		for next := slices.Clone(heights); len(next) > 0; {
+			height := slices.Max(next)
+			if height == 0 || h.archivedBefore(height) {
 				return
 			}
-			height = h.earlier(&f)
+			f := BookedAt(h.r, height-1)
+			links, isOwn := h.earlier(&f)
+			if store.Time(f.Entry.Time) < h.since || isOwn && !f.Erased && !yield(&f) {
+				return
+			}
+			next = slices.DeleteFunc(next, func(other uint64) bool { return isOwn || other == height })
+			next = append(next, links...)
 		}
 	}
 }
@@ -177,21 +192,30 @@ func (h History) archivedBefore(height uint64) bool {
 	return store.Time(oldest.Time) <= h.since
 }
 
-// earlier is the height of the row before in this history. An erased row ends it.
-func (h History) earlier(f *Fact) uint64 {
+// earlier returns the heights at which this history may go on before an entry, as BookedAt returns it. If the entry is known
+// to be part of the history, that is exactly one height. Otherwise these are the links whose holder an erasure has removed: that
+// of the actor, and all links of an entry whose legs were not kept.
+func (h History) earlier(f *Fact) (heights []uint64, isOwn bool) {
 	if h.caused(f) {
-		return f.row.Link(len(f.Legs)).Owner
+		return []uint64{h.link(f, len(f.Legs))}, true
 	}
 	for leg := range f.Legs {
-		if !h.owns(f.Legs[leg].Account) {
-			continue
+		if h.owns(f.Legs[leg].Account) {
+			return []uint64{h.link(f, leg)}, true
 		}
-		if h.owner == "" {
-			return f.row.Link(leg).Account
-		}
-		return f.row.Link(leg).Owner
 	}
-	return 0
+	for unknown := len(f.Legs); f.Erased && unknown < f.row.Links(); unknown++ {
+		heights = append(heights, h.link(f, unknown))
+	}
+	return heights, false
+}
+
+// link returns the half of a row's link that this kind of history follows.
+func (h History) link(f *Fact, leg int) uint64 {
+	if h.owner == "" {
+		return f.row.Link(leg).Account
+	}
+	return f.row.Link(leg).Owner
 }
 
 // Entries visits the entries of the whole chain below a height, newest first. Those
