@@ -22,3 +22,7 @@ func legacyChangesMembersAlone(r store.Reader) bool { return settings.WasBelowLe
 
 // legacyNeverLapses reports whether a request can be approved whatever has become of its author. That was so before version 3.
 func legacyNeverLapses(r store.Reader) bool { return store.VersionOf(r) < 3 }
+
+// legacyStrandsRequests reports whether a period, an account or a bank account can be closed while a pending request needs it.
+// That was so before version 7.
+func legacyStrandsRequests(r store.Reader) bool { return store.VersionOf(r) < 7 }

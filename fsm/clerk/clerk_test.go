@@ -238,11 +238,14 @@ func TestARequestToThawLiftsNoNewerFreeze(t *testing.T) {
 }
 
 func TestACorrectionIsNotBookedIntoAMonthThatWasClosedMeanwhile(t *testing.T) {
-	o := open(bank.New(t, fsmtest.Options{}), identity.Accountant)
+	o := open(bank.New(t, fsmtest.Options{Version: 6}), identity.Accountant) // From version 7 on, the closing is refused.
 	day := ledger.DayOf(o.Clock)
 	wish := bank.By(o.Bank, o.first, clerk.Do, o.correction(5)).Wish
 	o.Advance(2 * store.Day)
 	o.CloseThrough("shop", day)
+	o.FinalizeUpgrade()
+	o.Advance(store.Day)
+	o.CloseThrough("shop", day+1) // A request that is stranded already stops no later closing.
 	o.As(o.second)
 	_ = fsmtest.Rejects(o.Machine, approval.ApproveWish, approval.Decide{ID: wish}, book.ErrPeriodClosed)
 }

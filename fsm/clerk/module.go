@@ -24,6 +24,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
 	"coffer/store"
 )
 
@@ -35,6 +36,9 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name: "clerk", Tables: fsm.Tables{Unbound: []store.Shape{requests, imports, remarks}},
 		Commands: []fsm.Handler{fsm.Handle(Do, do), fsm.Handle(EndImport, endImport)},
-		Listens:  []fsm.Listener{book.Frozen.Listen(withdrawThaw), approval.Renewed.Listen(followRenewal)},
+		Listens: []fsm.Listener{
+			book.Frozen.Listen(withdrawThaw), approval.Renewed.Listen(followRenewal),
+			book.PeriodClosing.Listen(keepPeriodOpen), book.Retiring.Listen(keepWayBack), payment.Unbinding.Listen(keepForImports),
+		},
 	}
 }

@@ -94,3 +94,19 @@ func newestErased(r store.Reader) (index uint64, ok bool) {
 	}
 	return 0, false
 }
+
+// RecordErasedTexts puts on the chain which accounts and holds have lost their descriptions and metadata.
+func RecordErasedTexts(ctx *fsm.Context, accounts, holds []store.ID) error {
+	members := []Member{Value("accounts", listOf(accounts)), Value(ledgerchain.ErasedMember, "[]"), Value("holds", listOf(holds))}
+	_, err := Post(ctx, &Transaction{Module: AuditModule, Kind: ledgerchain.KindErasure, Private: members})
+	return err
+}
+
+// listOf returns ids as JSON. No character of an id needs escaping.
+func listOf(ids []store.ID) string {
+	var quoted []string
+	for _, id := range ids {
+		quoted = append(quoted, `"`+string(id)+`"`)
+	}
+	return "[" + strings.Join(quoted, ",") + "]"
+}

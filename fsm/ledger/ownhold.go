@@ -82,6 +82,27 @@ func Place(ctx *fsm.Context, h Hold) (Hold, error) {
 	return h, nil
 }
 
+// PlaceCopy is like Place, for an open hold that another ledger has already granted. So it overrides the account's limit and
+// freezes. The caller may also set Taken, which must be less than Amount.
+func PlaceCopy(ctx *fsm.Context, h Hold) (Hold, error) {
+	a, _ := accounts.Get(ctx, h.Account)
+	h.Tenant = a.Tenant
+	h.Status = Held
+	h.CreatedAt = ctx.Now
+	if err := a.admits(ctx, -h.Remaining(), true); err != nil {
+		return Hold{}, err
+	}
+	pending, err := a.Pending.Plus(h.Remaining())
+	if err != nil {
+		return Hold{}, ErrTooLarge
+	}
+	a.Pending = pending
+	a.save(ctx)
+	h.ID = ctx.NewOrderedID("hld")
+	holds.Put(ctx, h)
+	return h, nil
+}
+
 // Take captures an amount, at most h.Remaining, from a hold. It only removes the reservation: the caller must then post
 // the transaction, with the held account in Transaction.Covered. If final is true, Take also frees the rest and ends the
 // hold.

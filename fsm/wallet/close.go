@@ -2,6 +2,7 @@ package wallet
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
@@ -46,6 +47,9 @@ func closeWallet(ctx *fsm.Context, c Close) (fsm.Nothing, error) {
 	}
 	if err := Closing.Fire(ctx, w); err != nil {
 		return fsm.Nothing{}, err
+	}
+	if len(approval.StrandedOn(ctx, ctx.Now, w.ID)) > 0 { // The customer is not told what staff have requested.
+		return fsm.Nothing{}, ErrPayouts
 	}
 	shut(ctx, w)
 	identity.Audit(ctx, identity.MoneyTrail, owner, "wallet_closed", fsm.Text("walletId", string(w.ID)))

@@ -141,7 +141,7 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		change := approval.InputOf(act, identity.Invite)
 		return "invite " + subjectOf(v, people, change.Subject) + " as " + change.Role, nil
 	case seal.EraseOpenings.Name:
-		return "permanently erase the content of the hash chain's entries " + strings.Join(approval.InputOf(act, seal.EraseOpenings).Entries, ", "), nil
+		return describeErasure(approval.InputOf(act, seal.EraseOpenings)), nil
 	case payment.ResumeExports.Name:
 		return describeResume(approval.InputOf(act, payment.ResumeExports)), nil
 	case payment.AllowFile.Name:

@@ -20,12 +20,13 @@ func (a *area) bookRoutes() []api.Route {
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
 		return api.Spec{Summary: summary, Auth: api.Require(operator), Follows: true, Rejections: rejections.And(book.ErrNoLedger)}
 	}
-	report := spec("A report of the books as a file", books.Rejections.And(book.ErrNoAccount, books.ErrUnsuitable))
+	report := spec("A report of the books as a file", books.Rejections.And(book.ErrNoAccount, books.ErrUnsuitable, books.ErrNotCopied))
 	report.Media = []string{"text/plain", "application/json", "text/csv", "application/xml", "application/pdf"}
 	closing := spec("Close a ledger through a day", book.ClosePeriod.Rejects)
 	closing.Status = http.StatusCreated
 	return []api.Route{
 		api.Get("/books/report", a.bookReport, report),
+		api.Get("/ledgers/{name}/copy", copyOmissions, spec("What a copy of a ledger lacks", nil)),
 		a.safeguardingRoute(),
 		api.Post("/ledgers/{name}/periods", a.closePeriod, closing),
 		api.Get("/ledgers/{name}/periods", periods, spec("The closings of a ledger, oldest first", nil)),
@@ -46,6 +47,23 @@ func (a *area) bookReport(c *api.Call, in books.ReportQuery) (api.Flow, error) {
 		return err
 	})
 	return in.Request().Download(source), err
+}
+
+// CopyOmissions says what a ledger has and its copy lacks.
+type CopyOmissions struct {
+	Warnings []string `json:"warnings"`
+}
+
+func copyOmissions(c *api.Call, in ledgerName) (out CopyOmissions, err error) {
+	l, err := books.FindLedger(c, in.Name)
+	if err != nil {
+		return out, err
+	}
+	err = c.Read(func(v *store.View) error {
+		out.Warnings = books.CopyOmissions(v, l, store.TimeOf(c.Time()))
+		return nil
+	})
+	return out, err
 }
 
 type changesRequest struct {

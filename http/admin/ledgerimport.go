@@ -65,12 +65,16 @@ type beginRequest struct {
 
 func (a *area) beginImport(c *api.Call, in beginRequest) (ledgerimport.Beginning, error) {
 	_, err := book.BeginImport.Submit(c, a.Proposer, book.Import{
-		Ledger: in.Name, File: in.File, Options: in.Options, Accounts: uint64(in.Accounts), Transactions: uint64(in.Transactions),
+		Ledger: in.Name, File: in.File, Options: in.Options, Accounts: uint64(in.Accounts), Transactions: uint64(in.Transactions), Holds: uint64(in.Holds),
 	})
 	return in.Beginning, err
 }
 
 func describeImport(i book.Import) string {
-	return strings.TrimSpace(fmt.Sprintf("let %d accounts and %d transactions be imported into the ledger %s, from the file with the SHA-256 %s %s",
-		i.Accounts, i.Transactions, i.Ledger, i.File, i.Options))
+	holds := ""
+	if i.Holds > 0 {
+		holds = fmt.Sprintf(", %d holds", i.Holds)
+	}
+	return strings.TrimSpace(fmt.Sprintf("let %d accounts%s and %d transactions be imported into the ledger %s, from the file with the SHA-256 %s %s",
+		i.Accounts, holds, i.Transactions, i.Ledger, i.File, i.Options))
 }

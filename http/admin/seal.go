@@ -9,6 +9,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/modules"
 	"coffer/http/api"
 	"coffer/store"
@@ -32,6 +33,7 @@ var sealCodes = api.Codes{
 	ledger.ErrUnfounded.Code: {Status: http.StatusServiceUnavailable, Message: "The cluster is not initialized yet. Try again when its first start has finished."},
 	seal.ErrStale.Code:       {Status: http.StatusConflict, Message: "The balances were not sealed, because another seal (a hash chain entry that commits to all balances) was written in the meantime. If you still need a new one, run the command again."},
 	seal.ErrNoEntry.Code:     {Status: http.StatusNotFound, Message: "The hash chain has no entry with this id:"},
+	ledger.ErrNoHold.Code:    {Message: "Nothing was erased, because no hold has this id:"},
 	seal.ErrUnsealed.Code:    {Status: http.StatusConflict, Message: "Nothing was erased, because the balances must first be sealed (recorded in the hash chain) after this entry. Run coffer audit seal, and then try again."},
 	seal.ErrNeeded.Code:      {Status: http.StatusConflict, Message: "Nothing was erased, because the content of an entry is still needed:"},
 	seal.ErrSaltUsed.Code:    {Status: http.StatusConflict, Message: "The hash chain has already used the HMAC key with this id. Add a line 'next: KEY' with a new key to COFFER_HMAC_KEY on every node, restart the nodes, and try again."},
@@ -63,19 +65,51 @@ func (a *area) sealBalances(c *api.Call, _ api.Empty) (Sealed, error) {
 	return Sealed{done.Entry, period.Size, period.Balances}, err
 }
 
-// Erasure names entries by their ids.
+// Erasure names entries and holds by their ids, and accounts by their names in one ledger.
 type Erasure struct {
-	Entries []string `json:"entries" validate:"required,min=1,max=100,dive,max=100"`
+	Entries  []string `json:"entries,omitempty" validate:"max=100,dive,max=100"`
+	Holds    []string `json:"holds,omitempty" validate:"max=100,dive,max=100"`
+	Ledger   string   `json:"ledger,omitempty" validate:"max=200"`
+	Accounts []string `json:"accounts,omitempty" validate:"max=100,dive,max=200"`
+}
+
+// Check wants something to erase, and a ledger exactly for accounts.
+func (e *Erasure) Check() *api.Violation {
+	switch {
+	case len(e.Entries)+len(e.Holds)+len(e.Accounts) == 0:
+		return &api.Violation{Field: "entries", Reason: "must name an entry, unless holds or accounts are given"}
+	case (e.Ledger == "") != (len(e.Accounts) == 0):
+		return &api.Violation{Field: "ledger", Reason: "must be given together with accounts"}
+	case slices.ContainsFunc(e.Accounts, func(name string) bool { return !book.IsName(name) }):
+		return &api.Violation{Field: "accounts", Reason: "must be names of accounts, such as customers:ann"}
+	}
+	return nil
 }
 
 // Erased is the answer to an Erasure.
 type Erased struct {
-	Count int64 `json:"erased" doc:"Without those that were erased before"`
+	Count    int64 `json:"erased" doc:"Without those that were erased before"`
+	Holds    int64 `json:"holds,omitzero" doc:"That had a description or metadata"`
+	Accounts int64 `json:"accounts,omitzero" doc:"Likewise"`
 }
 
 func (a *area) eraseOpenings(c *api.Call, in Erasure) (Erased, error) {
 	done, err := seal.EraseOpenings.Submit(c, a.Proposer, seal.Erasure(in))
 	return Erased(done), err
+}
+
+func describeErasure(e seal.Erasure) string {
+	var parts []string
+	if len(e.Entries) > 0 {
+		parts = append(parts, "the content of the hash chain's entries "+strings.Join(e.Entries, ", "))
+	}
+	if len(e.Holds) > 0 {
+		parts = append(parts, "the descriptions and metadata of the holds "+strings.Join(e.Holds, ", "))
+	}
+	if len(e.Accounts) > 0 {
+		parts = append(parts, "the descriptions and metadata of the accounts "+strings.Join(e.Accounts, ", ")+" in the ledger "+e.Ledger)
+	}
+	return "permanently erase " + strings.Join(parts, ", and ")
 }
 
 // SaltRotated is the last entry under a salt.

@@ -125,10 +125,8 @@ func (a *area) openAccount(c *api.Call, in openRequest) (openedAccount, error) {
 	if err != nil {
 		return openedAccount{}, a.explainOpening(c, o, t, err)
 	}
-	if opened.Repeated {
-		t, err = a.open(c, opened.Texts)
-	}
-	return openedAccount{showAccount(&opened, t), made{opened.Repeated}}, err
+	view, err := a.showChangedAccount(c, &opened, o.Texts)
+	return openedAccount{view, made{opened.Repeated}}, err
 }
 
 type named struct {
@@ -170,8 +168,7 @@ func (a *area) changeAccount(c *api.Call, in changeRequest) (_ accountView, err 
 	if err != nil {
 		return accountView{}, err
 	}
-	t, err := a.open(c, changed.Texts)
-	return showAccount(&changed, t), err
+	return a.showChangedAccount(c, &changed, change.Texts)
 }
 
 type accountRequest struct {

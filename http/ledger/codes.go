@@ -49,6 +49,7 @@ var codes = api.Codes{
 	"reference_conflict":     {Message: "This reference was already used for a request with different content. Use a new reference, or repeat the original request unchanged."},
 	"already_reversed":       {Message: "The transaction is already reversed, and cannot be reversed again. The field reversedBy names the reversal."},
 	"period_closed":          {Message: "The books are closed for this date. Use a date after the one in closedThrough."},
+	"approval_pending":       {Message: "Requests that would book into this period or on this account wait for approval. The field approvalIds lists them. Ask staff to approve or reject them, and then try again."},
 	"period_not_found":       {Message: "No closed period ends on this day. To list the closed periods, use GET " + Prefix + "/periods."},
 	"hold_ended":             {Message: "The hold was already captured, was released or has expired. Place a new hold if you still need one."},
 	"exceeds_original":       {Message: "The refund is more than what is left of the original's posting. The field remaining says how much is left. Send at most that, or leave postings out to give back all that remains."},

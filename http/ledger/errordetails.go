@@ -16,6 +16,7 @@ type errorDetails struct {
 	Remaining     int64  `json:"remaining,omitzero" doc:"With exceeds_hold and exceeds_original"`
 	Decimals      int64  `json:"decimals,omitzero" doc:"With currency_exists"`
 	ClosedThrough string `json:"closedThrough,omitzero" doc:"With period_closed"`
+	ApprovalIDs   string `json:"approvalIds,omitzero" doc:"With approval_pending: the first 20 requests, with commas between them"`
 	Today         string `json:"today,omitzero" doc:"With date_in_future"`
 	HoldStatus    string `json:"holdStatus,omitzero" doc:"With hold_ended"`
 	LineStatus    string `json:"lineStatus,omitzero" doc:"With line_ended"`

@@ -22,8 +22,8 @@ func (a *area) eventRoutes() []api.Route {
 		Description: "Events are kept for good. Ask again with the last id as after, and none is missed. " +
 			"This list, the webhooks and the tables of coffer ledger export all read the same history. " +
 			"Only a key that also has the scope screening sees party.updated and screening.updated. A capture also makes transaction.created, and " +
-			"the hold of a payout has the events of any hold. Erasing a transaction removes its description and metadata from its events, and from " +
-			"webhooks that have not been sent. The texts of accounts and holds cannot be erased. If after names an event that a restore has lost, " +
+			"the hold of a payout has the events of any hold. Erasing a transaction, an account or a hold removes its description and metadata from its events, and from " +
+			"webhooks that have not been sent. If after names an event that a restore has lost, " +
 			"or an event of another ledger, the error is history_diverged. If the ledger's last transaction is archived, ledger.restored appears " +
 			"only once the archive can be read. In a built-in ledger, the dates in events change with COFFER_TIMEZONE.",
 		Rejections: fsm.Rejections{ledger.ErrNotReady, book.ErrDiverged},
@@ -32,7 +32,7 @@ func (a *area) eventRoutes() []api.Route {
 
 type eventView struct {
 	ID        store.ID `json:"id"`
-	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired hold.adjusted transaction.updated party.updated screening.updated line.created line.updated payout.created payout.updated transaction.erased ledger.restored"`
+	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired hold.adjusted transaction.updated party.updated screening.updated line.created line.updated payout.created payout.updated transaction.erased ledger.restored account.erased hold.erased"`
 	CreatedAt api.Time `json:"createdAt"`
 	Data      any      `json:"data" holds:"object" doc:"The transaction, hold, account, line or payout, or the status of a party or a screening, as the event has left it"`
 }
@@ -56,7 +56,7 @@ func showEvent(v *store.View, feed book.Feed, e *book.Event, people *personal.Re
 		view.Data = restoreView{e.Ledger, book.EventID(feed.LastBefore(v, book.Position{At: e.At - 1, Height: e.Height}))}
 	case book.TransactionCreated, book.TransactionUpdated, book.TransactionErased:
 		view.Data = showBooked(v, e.Transaction(v), people)
-	case book.AccountCreated, book.AccountUpdated:
+	case book.AccountCreated, book.AccountUpdated, book.AccountErased:
 		account := e.Account(v)
 		view.Data = showAccount(&account, open(account.Texts))
 	case book.PartyUpdated:

@@ -71,7 +71,11 @@ func (a *area) showChanged(c *api.Call, h book.Hold, refusal error) (holdView, e
 	if refusal != nil {
 		return holdView{}, refusal
 	}
-	decrypted, err := a.open(c, h.Texts)
+	sealed, err := a.textsOfHold(c, h.State.ID, h.HasTexts || h.Texts != "")
+	if err != nil {
+		return holdView{}, err
+	}
+	decrypted, err := a.open(c, sealed)
 	return a.showResult(h, decrypted), err
 }
 
@@ -142,9 +146,14 @@ func (a *area) placeHold(c *api.Call, in placeRequest) (placedHold, error) {
 	if err := cmp.Or(errSeal, errHash); err != nil {
 		return placedHold{}, err
 	}
-	h, err := book.PlaceHold.Submit(c, a.Proposer, book.Placing{
+	watched := &replayWatch{Caller: c}
+	h, err := book.PlaceHold.Submit(watched, a.Proposer, book.Placing{
 		Posting: in.stored(), ExpiresAt: expiry, Reference: reference, Texts: sealed, Screening: in.screeningID(),
 	})
+	if h.Repeated || watched.isReplay { // The hold's texts may have been erased since.
+		first, err := a.showChanged(c, h, err)
+		return placedHold{first, made{h.Repeated}}, err
+	}
 	return placedHold{a.showResult(h, in.texts()), made{h.Repeated}}, err
 }
 

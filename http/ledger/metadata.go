@@ -33,6 +33,7 @@ func (a *area) transactionMetadataRoute() api.Route {
 
 func (a *area) annotateAccount(c *api.Call, in named) (accountView, error) {
 	var changed book.Account
+	var sent book.Texts
 	err := a.merge(c, mergeTarget{
 		kind: books.OfAccounts,
 		of:   in.Name,
@@ -44,6 +45,7 @@ func (a *area) annotateAccount(c *api.Call, in named) (accountView, error) {
 			return book.Describe(v, found).Texts
 		},
 		submit: func(caller fsm.Caller, change book.Annotation) (err error) {
+			sent = change.Texts
 			changed, err = book.AnnotateAccount.Submit(caller, a.Proposer, change)
 			return err
 		},
@@ -51,8 +53,7 @@ func (a *area) annotateAccount(c *api.Call, in named) (accountView, error) {
 	if err != nil {
 		return accountView{}, err
 	}
-	t, err := a.open(c, changed.Texts)
-	return showAccount(&changed, t), err
+	return a.showChangedAccount(c, &changed, sent)
 }
 
 func (a *area) annotateTransaction(c *api.Call, in transactionID) (transactionView, error) {

@@ -226,12 +226,17 @@ func (a *area) orderPayout(c *api.Call, in payoutRequest) (orderedPayout, error)
 	if err != nil {
 		return orderedPayout{}, err
 	}
-	p, err := book.OrderPayout.Submit(c, a.Proposer, book.PayoutOrder{
+	watched := &replayWatch{Caller: c}
+	p, err := book.OrderPayout.Submit(watched, a.Proposer, book.PayoutOrder{
 		Reference: reference, Debit: in.Debit, Amount: in.Amount, Payee: personal.SealValue(key, to), Offset: offset, Speed: payee.ReadSpeed(in.Speed),
 		Texts: sealed, Fee: in.fee(), BankAccount: in.BankAccount,
 	})
 	if err != nil {
 		return orderedPayout{}, err
 	}
-	return orderedPayout{showPayout(p, key.Text), made{p.Repeated}}, nil
+	if p.Repeated || watched.isReplay { // The payout's metadata may have been erased since.
+		sealed.Sealed, err = a.textsOfPayout(c, &p)
+	}
+	p.Texts = sealed.Sealed
+	return orderedPayout{showPayout(p, key.Text), made{p.Repeated}}, err
 }

@@ -109,7 +109,8 @@ func (a *area) cancelPayout(c *api.Call, in payoutID) (payoutView, error) {
 	if err != nil {
 		return payoutView{}, err
 	}
-	return showPayout(p, key.Text), nil
+	p.Texts, err = a.textsOfPayout(c, &p)
+	return showPayout(p, key.Text), err
 }
 
 func (a *area) payout(c *api.Call, in payoutID) (out payoutView, err error) {

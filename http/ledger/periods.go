@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
@@ -18,7 +19,7 @@ func (a *area) periodRoutes() []api.Route {
 		api.Post("/periods", a.closePeriod, api.Spec{
 			Summary: "Close the books through a day that is over", Operation: "closePeriod", Scope: book.Close, Status: http.StatusCreated, Follows: true,
 			Description: "From then on nothing is dated on or before that day. It waits up to ten seconds for the root of the closing balances.",
-			Rejections:  fsm.Rejections{book.ErrFuture, book.ErrPeriodClosed, ledger.ErrNotReady},
+			Rejections:  fsm.Rejections{book.ErrFuture, book.ErrPeriodClosed, ledger.ErrNotReady, approval.ErrPending},
 		}),
 		api.Get("/periods", periods, api.Spec{Summary: "List the closings, oldest first", Operation: "listPeriods"}),
 		api.Get("/accounts/{name}/proof", a.proof, api.Spec{

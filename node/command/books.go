@@ -140,6 +140,11 @@ func (c journalCommand) Run(ctx context.Context, b *booksCommand) error {
 	if c.Format == "copy" && !wholeLedger {
 		return exit.Usage{Err: errors.New("--format copy needs --ledger, and cannot be combined with a period or --snapshot")}
 	}
+	if c.Format == "copy" {
+		if err := b.operator().WarnOfCopy(ctx, c.Ledger, os.Stderr); err != nil {
+			return err
+		}
+	}
 	return c.print(ctx, b, books.Request{Scope: books.Scope{Ledger: c.Ledger}, Report: books.JournalReport, Format: c.Format})
 }
 
@@ -148,7 +153,7 @@ type closeCommand struct {
 	All     bool   `xor:"which" help:"Close every ledger that has transactions. The exit code is 1 if one of them could not be closed."`
 	Through string `xor:"end" placeholder:"DATE" help:"Last day of the period, such as 2026-11-30."`
 	Month   string `xor:"end" placeholder:"YYYY-MM" help:"Close through the last day of this month, instead of --through."`
-	DryRun  bool   `name:"dry-run" help:"Close nothing. Only show whether the period can be closed, and warn about unmatched statement lines."`
+	DryRun  bool   `name:"dry-run" help:"Close nothing. Only show whether the period can be closed or which requests are in the way, and warn about unmatched statement lines."`
 	JSON    bool   `name:"json" help:"Print JSON."`
 }
 

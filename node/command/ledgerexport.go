@@ -44,7 +44,7 @@ To read them:
   - metadata is JSON. An empty reference or description, an unlimited overdraft or ceiling, and the expires_at of a hold that never expires are null.
   - remaining is what a hold still reserves, and 0 once it has ended. An account's available amount is its balance less the remaining of its holds' latest versions.
   - An account gets a new version when its status, limits or metadata change, but not when screening stops it.
-  - A transaction gets a new version when its metadata is changed, and when it is erased.
+  - A transaction gets a new version when its metadata is changed. A transaction, an account and a hold get one when they are erased.
   - An account's debits less its credits in postings equal its closing balance in the trial balance.
   - A built-in ledger has one version of each account, from its first posting. Its transactions have their kind as the description.
 

@@ -29,7 +29,10 @@ The CSV of hledger is translated like this:
   - A virtual posting becomes a posting. If it has no other side, it is booked against equity:virtual:CURRENCY.
   - Comments, tags, code, status and second date become metadata. A posting with a date of its own gets the date of its transaction.
 
-To copy a ledger from another Coffer, import the file of coffer books journal --format copy. If the old release lacks that format, or you have only an auditor's export, import its trial balance as CSV with
---only-accounts, and then its journal as CSV. That second way also loses accounts without transactions, overdrafts and ceilings. Frozen and closed accounts arrive open, so freeze them
-before you hand out a key. A reversed transaction can be reversed a second time. Both ways lose metadata and holds, and drop an apostrophe that stands before a formula.`
+To copy a ledger from another Coffer, import the file of coffer books journal --format copy into a new ledger. The import places its holds first, then books
+the journal, and at last closes the accounts and the period that were closed. A hold without a reference gets import: and its old id.
+
+If you have only an auditor's export, import its trial balance as CSV with --only-accounts, and then its journal as CSV. That way loses holds, metadata, accounts without transactions,
+overdrafts and ceilings. Frozen and closed accounts arrive open, so freeze them before you hand out a key. A reversed transaction can be reversed a second time.
+Both ways drop an apostrophe that stands before a formula in a reference or a description.`
 }

@@ -233,7 +233,8 @@ The node reads all of these once, while payments go on. Every verification recom
 
 // Help lists the entries that cannot be erased.
 func (eraseCommand) Help() string {
-	return `The command erases all the entries or none. For a transaction of the ledger API it removes only the description and the metadata.
+	return `The command erases all that it names, or nothing. For a transaction, a hold or an account of the ledger API it removes only the description and the metadata.
+Holds and accounts need no seal. A payout keeps its metadata with its hold, so give the id of that hold.
 A request that is repeated with its Idempotency-Key still has no second effect, and its response has no erased text but what the request itself has sent.
 
 These entries are always refused, with opening_needed: seals, erasures, epochs, rotations of the HMAC key, closings of periods, changes of the time zone,
@@ -241,7 +242,7 @@ the opening of a ledger's account, a refund and the payment that it refunded, en
 A payout in progress, and money that has not yet reached a wallet, are refused until they are settled.
 
 For its reports, Coffer keeps an erased payment's transaction id, accounts and amounts outside the hash chain. An auditor's export does not include them.
-The payment's lines in account statements lose their memo and reference. A record outside the chain, such as a payout or a hold, keeps its amounts
+The payment's lines in account statements lose their memo and reference. A record outside the chain, such as a payout, keeps its amounts
 and texts, and so does the response to a repeated request that shows such a record. An archived entry can be erased only while its file is readable.
 
 What a user wrote becomes unreadable when that user's key is destroyed, even in these entries. See docs/operate/retention.md.`

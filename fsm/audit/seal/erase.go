@@ -23,17 +23,25 @@ var (
 // Erasure is the input of EraseOpenings.
 type Erasure struct {
 	Entries []string `cbor:"1,keyasint"` // by API id
+	// Holds and Accounts lose their descriptions and metadata. Those are not in the chain, so they need no seal.
+	Holds    []string `cbor:"2,keyasint,omitempty" since:"7"`
+	Ledger   string   `cbor:"3,keyasint,omitempty" since:"7"` // of Accounts
+	Accounts []string `cbor:"4,keyasint,omitempty" since:"7"` // by name
 }
 
-// Erased counts the openings that were still there.
+// Erased counts the entries, holds and accounts that still had something to erase.
 type Erased struct {
-	Count int64 `cbor:"1,keyasint"`
+	Count    int64 `cbor:"1,keyasint"`
+	Holds    int64 `cbor:"2,keyasint,omitempty" since:"7"`
+	Accounts int64 `cbor:"3,keyasint,omitempty" since:"7"`
 }
 
-// EraseOpenings destroys blinds and payloads for good, all or none. Every hash and balance stays.
+// EraseOpenings destroys blinds, payloads and texts for good, all or none. Every hash and balance stays.
 var EraseOpenings = fsm.Command[Erasure, Erased]{
-	Name: "seal.erase_openings/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoEntry, ErrUnsealed, ErrNeeded},
-	Words: fsm.Words{RequestTitle: "Erasure of entry content", Act: "erase the details of {entries:Entries}", Group: "books"},
+	Name: "seal.erase_openings/1", Rejects: fsm.Rejections{
+		fsm.ErrNotPermitted, ErrNoEntry, ErrUnsealed, ErrNeeded, ledger.ErrNoHold, book.ErrNoLedger, book.ErrNoAccount, book.ErrReadOnly, ledger.ErrNotReady,
+	},
+	Words: fsm.Words{RequestTitle: "Erasure of entry content", Act: "erase the details of {erased:Entries}", Group: "books"},
 }
 
 func eraseOpenings(ctx *fsm.Context, c Erasure) (Erased, error) {
@@ -50,11 +58,22 @@ func eraseOpenings(ctx *fsm.Context, c Erasure) (Erased, error) {
 			indexes = append(indexes, f.Entry.Index)
 		}
 	}
+	described, err := c.findDescribed(ctx)
+	if err != nil {
+		return Erased{}, err
+	}
 	if err := EraseOpenings.Agreed(ctx, c); err != nil {
 		return Erased{}, err
 	}
+	if err := eraseEntries(ctx, indexes); err != nil {
+		return Erased{}, err
+	}
+	return Erased{Count: int64(len(indexes)), Holds: int64(len(described.holds)), Accounts: int64(len(described.accounts))}, described.erase(ctx)
+}
+
+func eraseEntries(ctx *fsm.Context, indexes []uint64) error {
 	if len(indexes) == 0 {
-		return Erased{}, nil
+		return nil
 	}
 	var openings, texts []uint64
 	for _, index := range indexes {
@@ -67,7 +86,7 @@ func eraseOpenings(ctx *fsm.Context, c Erasure) (Erased, error) {
 		ledger.Erase(ctx, index)
 		openings = append(openings, index)
 	}
-	return Erased{Count: int64(len(indexes))}, ledger.RecordErasure(ctx, openings, texts)
+	return ledger.RecordErasure(ctx, openings, texts)
 }
 
 func erasable(r store.Reader, id string) (ledger.Fact, error) {

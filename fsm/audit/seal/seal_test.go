@@ -11,7 +11,9 @@ import (
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/modules"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
@@ -51,6 +53,17 @@ func refusal[In, Out any](c fsm.Command[In, Out], want *fsm.Rejection, prepare f
 
 func given[In any](in In) func(*bank.Bank) In { return func(*bank.Bank) In { return in } }
 
+func beforeEventsAreIndexed() bank.Refusal {
+	r := refusal(seal.EraseOpenings, ledger.ErrNotReady, func(b *bank.Bank) seal.Erasure {
+		b.CreateLedger("shop")
+		b.OpenAccounts(ledger.Liability, "EUR", 0, "ann")
+		bank.By(b, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
+		return seal.Erasure{Ledger: "shop", Accounts: []string{"ann"}}
+	})
+	r.Version = 6
+	return r
+}
+
 func TestRefusals(t *testing.T) {
 	bank.CheckRefusals(t, "seal.", []bank.Refusal{
 		refusal(seal.ClosePeriod, fsm.ErrNotPermitted, (*bank.Bank).Period),
@@ -74,6 +87,14 @@ func TestRefusals(t *testing.T) {
 			bank.By(b, carol, seal.ClosePeriod, period)
 			return erasure(meanwhile)
 		}),
+		refusal(seal.EraseOpenings, ledger.ErrNoHold, given(seal.Erasure{Holds: []string{"hld_0"}})),
+		refusal(seal.EraseOpenings, book.ErrNoLedger, given(seal.Erasure{Ledger: "none", Accounts: []string{"ann"}})),
+		refusal(seal.EraseOpenings, book.ErrReadOnly, given(seal.Erasure{Ledger: identity.AEVION, Accounts: []string{"fees:KZT"}})),
+		refusal(seal.EraseOpenings, book.ErrNoAccount, func(b *bank.Bank) seal.Erasure {
+			b.CreateLedger("shop")
+			return seal.Erasure{Ledger: "shop", Accounts: []string{"ann"}}
+		}),
+		beforeEventsAreIndexed(),
 		refusal(seal.RotateSalt, fsm.ErrNotPermitted, given(next)),
 		refusal(seal.RotateSalt, ledger.ErrUnfounded, given(next)),
 		refusal(seal.RotateSalt, seal.ErrSaltUsed, func(b *bank.Bank) seal.NextSalt {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/ledgerchain"
@@ -27,6 +28,8 @@ type Account struct {
 	Texts     string         `cbor:"3,keyasint,omitempty"`
 	CreatedAt store.Time     `cbor:"4,keyasint,omitempty"` // zero in a built-in ledger
 	Repeated  bool           `cbor:"5,keyasint,omitempty"` // OpenAccount found that the account already existed
+	// TextsStamp replaces Texts in the result of a command. See StoredTexts.
+	TextsStamp []byte `cbor:"6,keyasint,omitempty" since:"7"`
 }
 
 type accountText struct {
@@ -278,7 +281,7 @@ type Change struct {
 // the account already exceeds it, and it can reopen a closed account. An account that screening has
 // stopped stays stopped, and cannot be closed.
 var ChangeAccount = fsm.Command[Change, Account]{
-	Name: "book.change_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ledger.ErrNotEmpty, ledger.ErrFrozen},
+	Name: "book.change_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ledger.ErrNotEmpty, ledger.ErrFrozen, approval.ErrPending},
 	Words: fsm.Words{
 		Title:        "Change of an account",
 		RequestTitle: "Freeze of an account",
@@ -345,6 +348,11 @@ func changeAccount(ctx *fsm.Context, c Change) (Account, error) {
 	}
 	if err := ledger.Restrict(ctx, &a); err != nil {
 		return Account{}, withField(err, "status")
+	}
+	if closes {
+		if err := approval.StrandedOn(ctx, ctx.Now, a.ID).Err(); err != nil {
+			return Account{}, withField(err, "status")
+		}
 	}
 	if c.SetTexts {
 		setTexts(ctx, a.ID, c.Name, c.Texts)

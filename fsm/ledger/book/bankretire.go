@@ -29,6 +29,10 @@ var Retire = fsm.Command[Retirement, Bank]{
 	Guard: fsm.Guard[Retirement]{Operators: fsm.Always[Retirement]},
 }
 
+// Retiring is fired with the tenant of a bank account before it is retired. A domain that still needs its payouts refuses with
+// payment.ErrStillInUse.
+var Retiring = fsm.NewHook[string]("book.retiring")
+
 func retire(ctx *fsm.Context, c Retirement) (Bank, error) {
 	if err := checkOperatorMayWrite(ctx, c.Ledger); err != nil {
 		return Bank{}, err
@@ -39,6 +43,9 @@ func retire(ctx *fsm.Context, c Retirement) (Bank, error) {
 	}
 	if obstacle := b.whyInUse(ctx); obstacle != "" {
 		return Bank{}, payment.ErrStillInUse.With(fsm.Text("reason", obstacle))
+	}
+	if err := Retiring.Fire(ctx, b.Tenant); err != nil {
+		return Bank{}, err
 	}
 	ctx.NoteChange(bankAccountKind, b.Name(), "status", "retired")
 	account, _ := payment.BindingOf(ctx, b.Tenant)

@@ -34,6 +34,8 @@ const (
 	PayoutUpdated
 	TransactionErased // since version 5
 	LedgerRestored    // since version 5; Event.Height is the size of the chain at the restore
+	AccountErased     // since version 7
+	HoldErased        // since version 7
 )
 
 // EventNames holds the names that clients see, indexed by EventType.
@@ -41,6 +43,7 @@ var EventNames = [...]string{
 	"transaction.created", "account.created", "account.updated", "hold.created", "hold.captured", "hold.released", "hold.expired",
 	"hold.adjusted", "transaction.updated", outbox.PartyUpdated, outbox.ScreeningUpdated,
 	"line.created", "line.updated", "payout.created", "payout.updated", "transaction.erased", "ledger.restored",
+	"account.erased", "hold.erased",
 }
 
 // Event is one change of a ledger. The event for a new transaction is not stored, because it can be

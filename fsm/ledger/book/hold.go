@@ -23,6 +23,8 @@ type Hold struct {
 	Captures    []Captured `cbor:"8,keyasint,omitempty" since:"4"`
 	HasCaptures bool       `cbor:"9,keyasint,omitempty" since:"4"`
 	Payout      store.ID   `cbor:"10,keyasint,omitempty" since:"6"` // the payout whose amount or fee the hold reserves
+	// HasTexts replaces Texts in the result of a command. See HoldTexts.
+	HasTexts bool `cbor:"11,keyasint,omitempty" since:"7"`
 }
 
 // Rejections of holds.

@@ -19,13 +19,14 @@ type Import struct {
 	Options      string `cbor:"3,keyasint,omitempty"` // the flags that decide how the file is read
 	Accounts     uint64 `cbor:"4,keyasint,omitempty"`
 	Transactions uint64 `cbor:"5,keyasint,omitempty"`
+	Holds        uint64 `cbor:"6,keyasint,omitempty" since:"7"`
 }
 
 // importPermit records an import that has begun.
 type importPermit struct {
 	Import  Import      `cbor:"1,keyasint"`
 	Until   store.Time  `cbor:"2,keyasint"`
-	Added   uint64      `cbor:"3,keyasint,omitempty"`           // number of accounts and transactions added so far
+	Added   uint64      `cbor:"3,keyasint,omitempty"`           // number of accounts, transactions and holds added so far
 	Authors fsm.Authors `cbor:"4,keyasint,omitempty" since:"5"` // who began the import, and who approved it
 }
 
@@ -89,6 +90,9 @@ type Step struct {
 	// Originals marks some drafts as reversals. Such a draft gets the postings of its original, with debit
 	// and credit swapped.
 	Originals []Original `cbor:"5,keyasint,omitempty" since:"3"`
+	// Holds and Statuses come from the copy of another ledger.
+	Holds    []CopiedHold   `cbor:"6,keyasint,omitempty" since:"7"`
+	Statuses []CopiedStatus `cbor:"7,keyasint,omitempty" since:"7"`
 }
 
 // Original names the transaction that a draft of a step reverses: by its id if the ledger had it
@@ -103,18 +107,20 @@ type Original struct {
 
 // Stepped is the result of ImportStep.
 type Stepped struct {
-	Opened uint64  `cbor:"1,keyasint,omitempty"`
-	Booked uint64  `cbor:"2,keyasint,omitempty"`
-	Faults []Fault `cbor:"3,keyasint,omitempty"`
+	Opened     uint64  `cbor:"1,keyasint,omitempty"`
+	Booked     uint64  `cbor:"2,keyasint,omitempty"`
+	Faults     []Fault `cbor:"3,keyasint,omitempty"`
+	Placed     uint64  `cbor:"4,keyasint,omitempty" since:"7"`
+	Restricted uint64  `cbor:"5,keyasint,omitempty" since:"7"` // accounts that have got their status
 }
 
-// Fault is a refused item of a step. Items are numbered from 0: first the accounts, then the drafts.
+// Fault is a refused item of a step. Items are numbered from 0: the accounts, the drafts, the holds and then the statuses.
 type Fault struct {
 	Item    uint64         `cbor:"1,keyasint,omitempty"`
 	Refusal *fsm.Rejection `cbor:"2,keyasint"`
 }
 
-// ImportStep opens accounts and books drafts, overriding limits and freezes. It reports every refused
+// ImportStep opens accounts, books drafts and places holds, overriding limits and freezes. It reports every refused
 // item, and changes nothing if any item is refused. A dry run needs no BeginImport, so a file can be
 // checked beforehand by the same rules that will book it.
 var ImportStep = fsm.Command[Step, Stepped]{
@@ -138,8 +144,8 @@ func importStep(ctx *fsm.Context, s Step) (done Stepped, err error) {
 	if ctx.DryRun {
 		return done, nil
 	}
-	p.Added += done.Opened + done.Booked
-	if ctx.Now >= p.Until || p.Added > p.Import.Accounts+p.Import.Transactions {
+	p.Added += done.Opened + done.Booked + done.Placed
+	if ctx.Now >= p.Until || p.Added > p.Import.Accounts+p.Import.Transactions+p.Import.Holds {
 		return Stepped{}, ErrNoImport
 	}
 	importPermits.Put(ctx, p)
@@ -174,7 +180,7 @@ func (done *Stepped) apply(ctx *fsm.Context, s *Step) error {
 			return err
 		}
 	}
-	return ledger.Append(ctx, func(p *ledger.Poster) error {
+	err := ledger.Append(ctx, func(p *ledger.Poster) error {
 		c := postingContext{ctx: ctx, ledger: s.Ledger, poster: p}
 		for i := range s.Drafts {
 			b, err := c.importDraft(s, i)
@@ -184,6 +190,16 @@ func (done *Stepped) apply(ctx *fsm.Context, s *Step) error {
 		}
 		return nil
 	})
+	first := len(s.Accounts) + len(s.Drafts)
+	for i := 0; i < len(s.Holds) && err == nil; i++ {
+		repeated, refusal := s.Holds[i].place(ctx, s.Ledger)
+		err = count(first+i, &done.Placed, repeated, refusal)
+	}
+	for i := 0; i < len(s.Statuses) && err == nil; i++ {
+		repeated, refusal := s.Statuses[i].set(ctx, s.Ledger)
+		err = count(first+len(s.Holds)+i, &done.Restricted, repeated, refusal)
+	}
+	return err
 }
 
 // importDraft books one draft of a step. In a dry run the earlier steps have not been booked, so a reversal whose

@@ -137,3 +137,7 @@ func noteUndescribedHistory(ctx *fsm.Context, _ uint32) error {
 	}
 	return nil
 }
+
+// legacyKeepsOtherTextsInResults reports whether the stored result of a command holds the texts of its account, hold or payout.
+// That was so before version 7.
+func legacyKeepsOtherTextsInResults(ctx *fsm.Context) bool { return ctx.Version < erasableVersion }

@@ -19,6 +19,8 @@ type Payout struct {
 	Repeated bool            `cbor:"3,keyasint,omitempty"`           // the request repeated an earlier one with the same reference
 	Texts    string          `cbor:"4,keyasint,omitempty" since:"6"` // its metadata, sealed
 	Fee      *PayoutFee      `cbor:"5,keyasint,omitempty" since:"6"`
+	// HasTexts replaces Texts in the result of a command. See HoldTexts.
+	HasTexts bool `cbor:"6,keyasint,omitempty" since:"7"`
 }
 
 // DescribePayout returns a payout together with the name of its account, its metadata and its fee.

@@ -4,6 +4,7 @@ import (
 	"iter"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
@@ -70,9 +71,13 @@ const firstBlocks = 4
 // close its own. Each attempt goes into the audit log. The first closing of a built-in ledger permanently fixes the
 // time zone of all built-in ledgers.
 var ClosePeriod = fsm.Command[Closing, Period]{
-	Name: "book.close_period/1", Since: 2, Audited: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrFuture, ErrPeriodClosed, ledger.ErrNotReady},
+	Name: "book.close_period/1", Since: 2, Audited: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrFuture, ErrPeriodClosed, ledger.ErrNotReady, approval.ErrPending},
 	Words: fsm.Words{Title: "Closing of a period", Act: "close the books of {ledger:Ledger} through {Through}", Group: "books"},
 }
+
+// PeriodClosing is fired before a period is closed. A domain with requests that would book into the period refuses with
+// approval.ErrPending.
+var PeriodClosing = fsm.NewHook[Closing]("book.period_closing")
 
 func closePeriod(ctx *fsm.Context, c Closing) (Period, error) {
 	if !mayClose(ctx, c.Ledger) {
@@ -93,7 +98,11 @@ func closePeriod(ctx *fsm.Context, c Closing) (Period, error) {
 		return Period{}, ErrFuture.With(field("through"), fsm.Text("today", today.String()))
 	case c.Through <= lock.Through:
 		return Period{}, periodClosedError("through", lock.Through)
-	case l.BuiltIn():
+	}
+	if err := PeriodClosing.Fire(ctx, c); err != nil {
+		return Period{}, err
+	}
+	if l.BuiltIn() {
 		settings.Timezone.Fix(ctx, "the closing of "+l.Name+" through "+c.Through.String())
 	}
 	p := Period{Ledger: l.Name, Through: c.Through, Number: ledger.LockThrough(ctx, l.Name, c.Through), ClosedAt: ctx.Now, Key: string(ctx.NewID("salt"))}

@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"coffer/fsm"
+	"coffer/fsm/clerk"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -63,6 +65,15 @@ func (s *shop) full() string {
 // closedDay closes the books through yesterday, and returns that day.
 func (s *shop) closedDay() ledger.Day {
 	return fsmtest.Must(s.Machine, book.ClosePeriod, book.Closing{Ledger: "shop", Through: s.paid.Day - 1}).Through
+}
+
+// requestCorrection has an accountant ask for a posting from ann to owner.
+func (s *shop) requestCorrection(day ledger.Day) {
+	defer s.As(s.Actor)
+	who := s.Register("accountant@example.org")
+	bank.By(s.Bank, bank.Root, identity.GrantRole, identity.RoleChange{Subject: identity.Subject{Tenant: who.Tenant, User: store.ID(who.ID)}, Role: identity.Accountant})
+	s.Set(settings.FourEyes.Name, "1")
+	bank.By(s.Bank, who, clerk.Do, clerk.TaskOf("shop", book.Post, book.Draft{Postings: []book.Posting{move("ann", "owner", 1)}, Day: day}))
 }
 
 func (s *shop) released() store.ID {
@@ -234,6 +245,10 @@ func closingRefusals() []bank.Refusal {
 		"ledger_not_found": func(s *shop) book.Closing { s.As(bank.Root); return book.Closing{Ledger: book.Platform} },
 		"date_in_future":   func(s *shop) book.Closing { return book.Closing{Ledger: "shop", Through: s.paid.Day} },
 		"period_closed":    func(s *shop) book.Closing { return book.Closing{Ledger: "shop", Through: s.closedDay()} },
+		"approval_pending": func(s *shop) book.Closing {
+			s.requestCorrection(s.paid.Day - 1)
+			return book.Closing{Ledger: "shop", Through: s.paid.Day - 1}
+		},
 		"history_not_indexed": func(s *shop) book.Closing {
 			s.Set("COFFER_TIMEZONE", "Asia/Almaty")
 			s.As(bank.Root)
@@ -276,6 +291,10 @@ func TestEveryRejectionOfALedgerIsReached(t *testing.T) {
 		"account_not_found": func(*shop) book.Change { return book.Change{Name: "nobody"} },
 		"account_frozen": func(s *shop) book.Change {
 			s.party("olga", "Olga", "owner")
+			return book.Change{Name: "owner", SetStatus: true, Status: ledger.Closed}
+		},
+		"approval_pending": func(s *shop) book.Change {
+			s.requestCorrection(s.paid.Day)
 			return book.Change{Name: "owner", SetStatus: true, Status: ledger.Closed}
 		},
 		"account_not_empty": func(*shop) book.Change { return book.Change{Name: "ann", SetStatus: true, Status: ledger.Closed} },

@@ -30,7 +30,8 @@ func TestTheSameRequestAgainFindsWhatTheFirstHasMade(t *testing.T) {
 func TestAccountsAreFoundByTheMetadataThatTheyHaveNow(t *testing.T) {
 	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
 	set := func(name string, texts book.Texts) {
-		s.Equal(fsmtest.Must(s.Machine, book.ChangeAccount, book.Change{Name: name, SetTexts: true, Texts: texts}).Texts, texts.Sealed)
+		changed := fsmtest.Must(s.Machine, book.ChangeAccount, book.Change{Name: name, SetTexts: true, Texts: texts})
+		s.Read(func(v *store.View) { s.Equal(changed.StoredTexts(v), texts.Sealed) })
 	}
 	with := func(tags ...store.Bytes16) (names []string) {
 		s.Read(func(v *store.View) {

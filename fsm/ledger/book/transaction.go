@@ -161,6 +161,12 @@ func TransactionOf(r store.Reader, f *ledger.Fact) Transaction {
 	return t
 }
 
+// CurrentTexts returns only the encrypted texts of TransactionOf, and costs far less.
+func CurrentTexts(r store.Reader, f *ledger.Fact) string {
+	d, _ := detailsOf(r, f)
+	return textsNow(r, f.Entry.Index+1, d.Texts).Sealed
+}
+
 // resultOf returns the transaction of an entry for use in a command's result. It leaves out the texts.
 // Results are stored in order to respond to repeated requests, and an erasure would not reach the texts there.
 func resultOf(ctx *fsm.Context, f *ledger.Fact) Transaction {

@@ -7,7 +7,6 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/console"
-	"coffer/http/console/tasks"
 	"coffer/store"
 )
 
@@ -81,6 +80,6 @@ func (f *lineForms) isAskedAsTransfer(other *payment.Unmatched) bool {
 	}
 	bank, _ := book.BankOf(f.v.View, f.u.Tenant) // A ledger with lines has a bank account.
 	bound, _ := bank.In(f.u.Currency)
-	booking := clerk.InputOf(new(tasks.TaskIn(&w)), book.BookLine)
+	booking := clerk.InputOf(new(clerk.TaskIn(&w)), book.BookLine)
 	return slices.Contains(accountsOf(f.v, f.u.Ledger(), booking.Postings), bound.ID)
 }

@@ -64,7 +64,7 @@ func (l *requestLists) add(u *payment.Unmatched, w *approval.Wish) {
 // summarize says what a request about a line would do. It reports whether that is all which its approver needs to know.
 // That is not so for a return, which sends money out, for a dismissal, or for a request with many parts.
 func summarize(v *console.Visit, u *payment.Unmatched, w *approval.Wish) (summary console.HTML, isComplete bool) {
-	t := tasks.TaskIn(w)
+	t := clerk.TaskIn(w)
 	e, _ := approval.EffectsOf(v.View, w.ID)
 	booking, order := clerk.InputOf(&t, book.BookLine), clerk.InputOf(&t, payment.ClearLine)
 	isReturn := booking.Payer != "" || order.Payer != ""

@@ -22,7 +22,7 @@ import (
 
 // checkRequest adds what the bank has stated to the card of a request about a file or a line, and the warnings about unclaimed money.
 func checkRequest(v *console.Visit, w *approval.Wish, e *fsm.Effects, c *console.Card) {
-	t := tasks.TaskIn(w)
+	t := clerk.TaskIn(w)
 	held := link.WaitingFile(v.View, cmp.Or(clerk.InputOf(&t, link.Accept), clerk.InputOf(&t, link.Dismiss)))
 	subject, _ := tasks.Subject(e)
 	u, isLine := payment.FindUnmatched(v.View, subject.Tenant, payment.Bank, subject.ID)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
@@ -42,6 +43,7 @@ func showPeriods(v *console.Visit, checks *closingChecks) (console.Content, erro
 		if day != 0 {
 			section, pending := checks.section(v, c.Ledger, day)
 			content.Blocks = append(content.Blocks, section)
+			content.Blocks = append(content.Blocks, pendingSection(v, pendingThrough(v, c.Ledger, day))...)
 			if pending {
 				content.Live = 2 * time.Second
 			}
@@ -121,6 +123,9 @@ func closingForm(v *console.Visit, c *bookChoice, closed ledger.Day) (form conso
 		field.Wrong = books.StaffMessage(book.ErrFuture.Code)
 	case through <= closed:
 		field.Wrong = books.StaffMessage(book.ErrPeriodClosed.Code)
+	case len(pendingThrough(v, c.Ledger, through)) > 0:
+		day = through
+		field.Wrong = books.StaffMessage(approval.ErrPending.Code)
 	default:
 		return v.Confirm(closingAsk(v, c, through), periodsPath(c.Ledger)), through
 	}

@@ -41,7 +41,7 @@ func areas(c *console.Console) []api.Area {
 
 // checkRequest adds what speaks against a task in a ledger to its card.
 func checkRequest(v *console.Visit, w *approval.Wish, e *fsm.Effects, c *console.Card) {
-	t := tasks.TaskIn(w)
+	t := clerk.TaskIn(w)
 	if t.Ledger == "" {
 		return
 	}

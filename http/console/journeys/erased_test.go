@@ -1,12 +1,17 @@
 package journeys_test
 
 import (
+	"encoding/json"
+	"io"
+	"net/http"
+	"strings"
 	"testing"
 
 	"coffer/fsm"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/identity"
 	"coffer/fsm/modules"
+	"coffer/http/admin"
 	"coffer/http/console/consoletest"
 	"coffer/http/service/page/pagetest"
 	"coffer/store"
@@ -39,4 +44,56 @@ func TestPagesShowNothingOfAnErasedEntry(t *testing.T) {
 	for _, path := range []string{"", "/transactions", "/transactions?wallet=" + from} {
 		dana.Get("/console"+path).Reads("Transactions").Lacks("Ann's", "order-17")
 	}
+}
+
+func TestNoPageOrRememberedResponseShowsTheTextsOfAnErasedHoldOrAccount(t *testing.T) {
+	t.Parallel()
+	const secret = "Zebulonia"
+	o := openTreasury(t, identity.Accountant)
+	send := func(request [3]string) string {
+		r, _ := http.NewRequestWithContext(t.Context(), request[0], o.URL+"/ledger/v1"+request[1], strings.NewReader(request[2]))
+		r.Header = http.Header{"Authorization": {"Bearer " + o.shop.Key.Token}, "Content-Type": {"application/json"}, "Idempotency-Key": {request[0] + request[1]}}
+		response, err := http.DefaultClient.Do(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { _ = response.Body.Close() }()
+		body, err := io.ReadAll(response.Body)
+		if err != nil || response.StatusCode >= http.StatusMultipleChoices {
+			t.Fatalf("%s: %s, %v", request[1], body, err)
+		}
+		return string(body)
+	}
+	requests := [][3]string{{http.MethodPost, "/holds", `{"debit":"customers:ann","credit":"bank","amount":50,"description":"` + secret + `"}`}}
+	var hold struct{ ID string }
+	if err := json.Unmarshal([]byte(send(requests[0])), &hold); err != nil {
+		t.Fatal(err)
+	}
+	requests = append(requests, [][3]string{
+		{http.MethodPost, "/holds/" + hold.ID + "/adjust", `{"amount":60}`},
+		{http.MethodPost, "/holds/" + hold.ID + "/capture", `{"amount":10}`},
+		{http.MethodPost, "/accounts", `{"name":"eve","type":"liability","currency":"EUR","metadata":{"name":"` + secret + `"}}`},
+		{http.MethodPatch, "/accounts/eve", `{"status":"frozen"}`},
+		{http.MethodPatch, "/accounts/eve/metadata", `{"tier":"gold"}`},
+	}...)
+	var first []string
+	for _, request := range requests {
+		first = append(first, send(request))
+	}
+	for i, request := range requests {
+		if again := send(request); again != first[i] || !strings.Contains(again, secret) {
+			t.Errorf("%s gave %s, and then %s", request[1], first[i], again)
+		}
+	}
+	o.tess.Get("/console/ledgers/shop/accounts/eve").Reads(secret)
+
+	if _, err := o.Operator.Erase(t.Context(), admin.Erasure{Holds: []string{hold.ID}, Ledger: "shop", Accounts: []string{"eve"}}); err != nil {
+		t.Fatal(err)
+	}
+	for _, request := range requests {
+		if again := send(request); strings.Contains(again, secret) {
+			t.Errorf("%s still gives %s", request[1], again)
+		}
+	}
+	o.tess.Get("/console/ledgers/shop/accounts/eve").Lacks(secret)
 }

@@ -187,7 +187,7 @@ func nameTable(what string, names []string) []console.Block {
 
 // checkImport adds what a list loses to the card of its import.
 func checkImport(v *console.Visit, w *approval.Wish, _ *fsm.Effects, c *console.Card) {
-	t := tasks.TaskIn(w)
+	t := clerk.TaskIn(w)
 	if t.Command != screening.Switch.Name {
 		return
 	}

@@ -90,7 +90,7 @@ func Subject(e *fsm.Effects) (fsm.Object, bool) {
 }
 
 func titleOf(r store.Reader, w *approval.Wish) string {
-	t := TaskIn(w)
+	t := clerk.TaskIn(w)
 	title := WordsOf(&t).RequestTitle
 	tenant := cmp.Or(clerk.InputOf(&t, payment.AllowFile).Tenant, clerk.InputOf(&t, link.Accept).Tenant)
 	switch {
@@ -114,8 +114,8 @@ func headOf(v *console.Visit, w approval.Wish) console.Card {
 		title += ": " + p.Out.Reference
 	case isPayment && p.Owner != "":
 		title += ": " + v.Name(p.Tenant, p.Owner)
-	case TaskIn(&w).Command == book.OpenAccount.Name:
-		title += ": " + clerk.InputOf(new(TaskIn(&w)), book.OpenAccount).Name
+	case clerk.TaskIn(&w).Command == book.OpenAccount.Name:
+		title += ": " + clerk.InputOf(new(clerk.TaskIn(&w)), book.OpenAccount).Name
 	case len(e.Postings) == 0 && len(e.Changes) == 1 && e.Changes[0].Kind == fsm.AccountKind:
 		title += ": " + ReaderOf(v).Account(store.ID(e.Changes[0].ID))
 	}
@@ -127,7 +127,7 @@ const NoteLabel = "Note"
 
 // Fill makes the card of a wish from its guard and its effects, which it returns. The two calls decide on it.
 func Fill(v *console.Visit, w *approval.Wish, c *console.Card, approve, reject console.Request) *fsm.Effects {
-	t := TaskIn(w)
+	t := clerk.TaskIn(w)
 	words := WordsOf(&t)
 	asked := effectsOf(v, w)
 	yes := Question(words, valueOf(v, asked), ReaderOf(v).Parties(asked), approve)

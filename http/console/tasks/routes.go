@@ -157,7 +157,7 @@ func (d decider) decide(call *api.Call, in decision) (Answer, error) {
 	}
 	w, err := approval.ApproveWish.Submit(caller, d.Proposer, approval.Decide{ID: in.ID})
 	if err == nil {
-		tellParts(d.Console, call.Actor(), new(TaskIn(&w)))
+		tellParts(d.Console, call.Actor(), new(clerk.TaskIn(&w)))
 	}
 	return Answer{}, err
 }

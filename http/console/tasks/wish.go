@@ -13,14 +13,6 @@ import (
 	"coffer/store"
 )
 
-// TaskIn returns the guarded command of a wish. For one that is no task of staff, it has only the command and its input.
-func TaskIn(w *approval.Wish) clerk.Task {
-	if w.Act.Command == clerk.Do.Name {
-		return approval.InputOf(w.Act, clerk.Do)
-	}
-	return clerk.Task{Command: w.Act.Command, Payload: w.Act.Payload}
-}
-
 // Queue is the wishes of a tenant that fit, with the one card that all have. A surface may replace its functions.
 func Queue(tenant string, roles []string, fits func(*approval.Wish) bool) console.QueueOf[approval.Wish] {
 	return console.QueueOf[approval.Wish]{

@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"coffer/fsm/approval"
+	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/settlement"
@@ -66,7 +67,7 @@ func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
 		return asOperator(http.MethodPost, "/entries/"+string(w.ID)+"/decision", map[string]any{"approve": approve})
 	}
 	c.Acts = []console.Ask{{
-		Open: "Approve…", Question: console.Text("Book <b>%v</b> as “%v” for %v? %v", sum, console.Words(m.Kind), partner, tasks.WordsOf(new(tasks.TaskIn(&w))).Warning),
+		Open: "Approve…", Question: console.Text("Book <b>%v</b> as “%v” for %v? %v", sum, console.Words(m.Kind), partner, tasks.WordsOf(new(clerk.TaskIn(&w))).Warning),
 		Button: "Book " + sum, Request: decide(true), Done: console.Text("<b>Booked %v</b> for %v.", sum, partner), Refused: "Not booked",
 	}, {
 		Open: "Reject…", Question: "No money moves. The entry can be made again later.",

@@ -93,6 +93,14 @@ func TestAnErasureNamesItsFirstEntries(t *testing.T) {
 	o.Equal([]any{one.Sentence(), one.Row().Objects}, []any{"root erased the details of entry e1", []string{"e1"}})
 	many := told(o, bank.Root, "seal.erase_openings/1", erasure{slices.Repeat([]string{"e"}, 12)})
 	o.Equal(many.Sentence(), "root erased the details of entries e, e, e, e, e, e, e, e, e, e and 2 more")
+	type wider struct {
+		Entries  []string `cbor:"1,keyasint"`
+		Holds    []string `cbor:"2,keyasint"`
+		Ledger   string   `cbor:"3,keyasint"`
+		Accounts []string `cbor:"4,keyasint"`
+	}
+	others := told(o, bank.Root, "seal.erase_openings/1", wider{Holds: []string{"h1", "h2"}, Ledger: "shop", Accounts: []string{"ann"}})
+	o.Equal(others.Sentence(), "root erased the details of holds h1, h2 and of account ann in the ledger shop")
 }
 
 func TestImportsBackupsAndOperatorsOfPlatformsReadWell(t *testing.T) {

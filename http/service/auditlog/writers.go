@@ -22,7 +22,7 @@ var writers = map[string]func(s *sentence, path string){
 	"changes": writeChanges,
 	"orAll":   func(s *sentence, path string) { s.plain(cmp.Or(s.in.text(path), "all")) },
 	"refunds": writeRefunds,
-	"entries": writeEntries,
+	"erased":  writeErased,
 	"lines":   writeImported,
 
 	"bankAccountTerms": writeBankAccountTerms,

@@ -44,6 +44,8 @@ type Scope struct {
 	WithBookings bool
 	// WithPostings gives each posting a debit and a credit of its own in Transaction.Legs. Only Live tells them.
 	WithPostings bool
+	// WithMetadata asks for the current metadata of each Transaction. Only Live tells it.
+	WithMetadata bool
 }
 
 // Last is the last day that counts. Nothing is dated after today.
@@ -104,8 +106,9 @@ type Entry struct {
 type Transaction struct {
 	Entry
 	Legs     []Leg
-	Reverses string  // the id of the transaction that it reverses; only Live tells it
-	Booking  Booking // see Scope.WithBookings
+	Reverses string            // the id of the transaction that it reverses; only Live tells it
+	Booking  Booking           // see Scope.WithBookings
+	Metadata map[string]string // see Scope.WithMetadata
 }
 
 // Leg is the net effect of a transaction on one account. Debits are positive, and it is never 0.

@@ -98,6 +98,9 @@ func (b *Live) Transactions(s Scope) iter.Seq2[Transaction, error] {
 						t.Legs = append(t.Legs, Leg{shown[leg.Account], -leg.Net})
 					}
 				}
+				if s.WithMetadata {
+					t.Metadata = b.texts(v, book.CurrentTexts(v, &f)).Metadata
+				}
 				if s.WithPostings {
 					t.listPostings(book.PostingsOf(v, &f), shown)
 				}

@@ -2,6 +2,7 @@ package books
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
@@ -23,6 +24,11 @@ var messages = map[string]message{
 	fsm.ErrNotPermitted.Code:  {staff: "Only an accountant can close a period."},
 	ledger.ErrTooLarge.Code:   {operator: "A sum exceeds 2^63-1 minor units, the largest that Coffer can calculate."},
 	ErrUnsuitable.Code:        {operator: "The format cannot hold this statement:"},
+	ErrNotCopied.Code:         {operator: "The ledger was not copied, because"},
+	approval.ErrPending.Code: {
+		operator: "The period was not closed, because requests that would book into it wait for approval. First approve or reject these, in the console or with coffer approval:",
+		staff:    "Requests that would book into this period wait for approval. Approve or reject them first.",
+	},
 	ErrPending.Code: {operator: "No signed checkpoint covers the closing of this period yet. " +
 		"Try again shortly. If this persists, check the signing keys and, if you asked for witnesses (outside cosigners), that they sign."},
 	ledger.ErrNotReady.Code: {

@@ -23,6 +23,17 @@ func (o *Operator) Books(ctx context.Context, r books.Request, out io.Writer) er
 	return o.copyReport(ctx, "/admin/v1/books/report?"+r.Query().Encode(), r.Format, out)
 }
 
+// WarnOfCopy tells the operator what a copy of a ledger will lack.
+func (o *Operator) WarnOfCopy(ctx context.Context, name string, terminal io.Writer) error {
+	var omissions admin.CopyOmissions
+	err := o.Call(ctx, http.MethodGet, ledgersPath+"/"+url.PathEscape(name)+"/copy", nil, &omissions)
+	for _, warning := range omissions.Warnings {
+		_, errPrint := visible.Fprintln(terminal, "warning:", warning)
+		err = errors.Join(err, errPrint)
+	}
+	return err
+}
+
 // Safeguarding writes the comparison of the banks' balances with the books. The node chooses the day if date is empty.
 func (o *Operator) Safeguarding(ctx context.Context, date, format string, out io.Writer) error {
 	return o.copyReport(ctx, "/admin/v1/books/safeguarding?"+url.Values{"date": {date}, "format": {format}}.Encode(), format, out)

@@ -33,7 +33,7 @@ type LedgerFile struct {
 // problems of a file are an exit.Usage, and with JSON they are in the summary too.
 func (o *Operator) ImportLedger(ctx context.Context, f LedgerFile, out io.Writer) error {
 	sum, err := o.runImport(ctx, f)
-	added := sum.Accounts.New + sum.Transactions.New
+	added := sum.Added()
 	state := "nothing was imported"
 	if added > 0 {
 		state = fmt.Sprintf("the import has stopped after %d new accounts and %d new transactions", sum.Accounts.New, sum.Transactions.New)
@@ -99,6 +99,15 @@ func (o *Operator) zoneOf(ctx context.Context, name string) (*time.Location, err
 func printImport(out io.Writer, s *ledgerimport.Summary) error {
 	text := visible.Sprintf("%s, %d rows\naccounts: %d new, %d known\ntransactions: %d new, %d known\n",
 		s.Kind, s.Rows, s.Accounts.New, s.Accounts.Known, s.Transactions.New, s.Transactions.Known)
+	if s.Holds != (ledgerimport.Count{}) {
+		text += fmt.Sprintf("holds: %d new, %d known\n", s.Holds.New, s.Holds.Known)
+	}
+	if s.Statuses != (ledgerimport.Count{}) {
+		text += fmt.Sprintf("accounts that are closed, or frozen by staff: %d new, %d known\n", s.Statuses.New, s.Statuses.Known)
+	}
+	if s.ClosedThrough != "" {
+		text += visible.Sprintf("closed through: %s\n", s.ClosedThrough)
+	}
 	if s.Empty > 0 {
 		text += fmt.Sprintf("transactions that move nothing, and are left out: %d\n", s.Empty)
 	}

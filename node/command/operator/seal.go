@@ -13,9 +13,9 @@ func (o *Operator) Seal(ctx context.Context) (done admin.Sealed, err error) {
 	return done, o.Call(ctx, http.MethodPost, "/admin/v1/audit/seal", nil, &done)
 }
 
-// Erase destroys the openings of entries that a seal covers.
-func (o *Operator) Erase(ctx context.Context, entries []string) (done admin.Erased, err error) {
-	return done, o.Call(ctx, http.MethodPost, "/admin/v1/audit/erase", admin.Erasure{Entries: entries}, &done)
+// Erase destroys the openings of entries that a seal covers, and the texts of holds and accounts.
+func (o *Operator) Erase(ctx context.Context, what admin.Erasure) (done admin.Erased, err error) {
+	return done, o.Call(ctx, http.MethodPost, "/admin/v1/audit/erase", what, &done)
 }
 
 // RotateSalt lets the chain go on under the node's newest salt.

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"coffer/fsm/ledger"
+	"coffer/http/admin"
 	"coffer/http/service/books"
 	"coffer/node/command/operator"
 	"coffer/node/datadir"
@@ -115,7 +116,7 @@ func (t *tenant) erasePayment(reference string) {
 		p.entry = ledger.transactionOf(*p).Entry
 	}
 	t.must(t.together(func(o *operator.Operator) error {
-		_, err := o.Erase(t.ctx, []string{p.entry})
+		_, err := o.Erase(t.ctx, admin.Erasure{Entries: []string{p.entry}})
 		return err
 	}))
 	p.isErased = true

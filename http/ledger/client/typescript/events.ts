@@ -74,8 +74,8 @@ export type EventFilter = readonly (EventType | "*")[];
 /** One change of a ledger. A later release may add types. */
 export type LedgerEvent = { id: string; createdAt: string } & (
   | { type: "transaction.created" | "transaction.updated" | "transaction.erased"; data: Transaction }
-  | { type: "account.created" | "account.updated"; data: Account }
-  | { type: "hold.created" | "hold.adjusted" | "hold.captured" | "hold.released" | "hold.expired"; data: Hold }
+  | { type: "account.created" | "account.updated" | "account.erased"; data: Account }
+  | { type: "hold.created" | "hold.adjusted" | "hold.captured" | "hold.released" | "hold.expired" | "hold.erased"; data: Hold }
   | { type: "party.updated" | "screening.updated"; data: Standing }
   | { type: "line.created" | "line.updated"; data: BankLine }
   | { type: "payout.created" | "payout.updated"; data: Payout }

@@ -70,9 +70,9 @@ func (p *pageWriter) include(names string) error {
 // addIncluded adds the rows that an event has only because of Query.Include.
 func (p *pageWriter) addIncluded(e *book.Event) {
 	switch e.Type {
-	case book.HoldCreated, book.HoldAdjusted, book.HoldCaptured, book.HoldReleased, book.HoldExpired:
+	case book.HoldCreated, book.HoldAdjusted, book.HoldCaptured, book.HoldReleased, book.HoldExpired, book.HoldErased:
 		p.addHold(e)
-	case book.AccountCreated, book.AccountUpdated:
+	case book.AccountCreated, book.AccountUpdated, book.AccountErased:
 		p.addLimits(e)
 	case book.TransactionErased:
 		p.addErasure(e)

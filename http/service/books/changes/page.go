@@ -31,7 +31,7 @@ func (p *pageWriter) add(e *book.Event) {
 	switch {
 	case p.ledger.BuiltIn() && e.Type == book.TransactionCreated:
 		p.addBuiltIn(e)
-	case e.Type == book.AccountCreated, e.Type == book.AccountUpdated:
+	case e.Type == book.AccountCreated, e.Type == book.AccountUpdated, e.Type == book.AccountErased:
 		p.addAccount(e.Account(p.view), e, int64(e.At))
 	case e.Type == book.TransactionCreated, e.Type == book.TransactionUpdated:
 		p.addTransaction(e.Transaction(p.view), e, int64(e.At))

@@ -1,6 +1,7 @@
 package ledgerimport
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/service/bank/statement"
+	"coffer/http/service/books"
 )
 
 // statusColumn is account_status, as the names of columns are compared.
@@ -20,25 +22,40 @@ func declaresAccount(row statement.SheetRow) bool {
 	return row.Cell(statusColumn) != "" && booking == ""
 }
 
-// status reads that of an account. A closed one is opened as frozen, because its history has yet to be booked.
+// status reads that of an account. Any but an open account is opened as frozen, because its history has yet to be booked.
 func (r *reader) status(line, at int, text string) error {
-	switch strings.ToLower(text) {
-	case "", "open":
-	case "frozen":
-		r.Accounts[at].Frozen = true
-	case "closed":
-		r.Accounts[at].Frozen = true
+	text = strings.ToLower(cmp.Or(text, "open"))
+	for flags, name := range books.CopyStatuses {
+		if name == text {
+			r.restrict(line, &r.Accounts[at], flags)
+			return nil
+		}
+	}
+	return faultAt(line, "the status %.30q must be open, frozen, frozen-by-staff, frozen-by-both or closed", text)
+}
+
+func (r *reader) restrict(line int, a *Account, flags ledger.Flags) {
+	if flags == 0 || a.status&flags == flags { // Large metadata repeats the row.
+		return
+	}
+	a.Frozen = true
+	a.status |= flags
+	switch {
+	case flags == ledger.Frozen:
+	case flags == ledger.Closed && (!r.isWhole || r.kind != Journal):
 		r.origin.closed++
 	default:
-		return faultAt(line, "the status %.30q must be open, frozen or closed", text)
+		r.Statuses = append(r.Statuses, Status{Account: a.Name, Flags: int64(flags), line: line})
 	}
-	return nil
 }
 
 // readPostings takes the postings of a transaction from its rows, if those come as a debit and a credit of the same amount in
 // turn. Otherwise it reports false. A copy from release 0.5 or earlier has only one row for each account.
 func (r *reader) readPostings(t *Transaction, e *entry, way int) bool {
-	if len(e.rows)%2 != 0 || len(e.rows) > 2*book.MaxPostings {
+	rows := slices.DeleteFunc(slices.Clone(e.rows), func(one row) bool { // Such a row has only further metadata.
+		return one.debit == statement.Cell{} && one.credit == statement.Cell{}
+	})
+	if len(rows)%2 != 0 || len(rows) > 2*book.MaxPostings {
 		return false
 	}
 	// The caller has summed the rows, so every amount can be read.
@@ -48,7 +65,7 @@ func (r *reader) readPostings(t *Transaction, e *entry, way int) bool {
 		return debit - credit
 	}
 	var postings []Posting
-	for pair := range slices.Chunk(e.rows, 2) {
+	for pair := range slices.Chunk(rows, 2) {
 		debit, credit, amount := &r.Accounts[pair[0].account], &r.Accounts[pair[1].account], debitOf(pair[0])
 		if amount <= 0 || amount > ledger.MaxAmount || debitOf(pair[1]) != -amount || debit == credit || debit.Currency != credit.Currency {
 			return false
@@ -134,8 +151,11 @@ func (t *Transaction) original() *Transaction {
 	return original
 }
 
-func (o origin) copyWarnings() []string {
-	all := []string{"this export of a ledger (format copy) has no metadata and no holds: money that was on hold in the old ledger is available in this one"}
+func (o origin) copyWarnings(f form) (all []string) {
+	if !f.isWhole {
+		all = append(all, "this copy is from release 0.6 or earlier, and has no metadata, holds or closed periods: money that was on hold in the old ledger "+
+			"is available in this one. To keep them, upgrade the old cluster and copy again")
+	}
 	if o.closed > 0 {
 		all = append(all, fmt.Sprintf("the file has %d closed accounts, which an import opens as frozen: close them again", o.closed))
 	}

@@ -1,6 +1,7 @@
 package ledgerimport
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -38,6 +39,51 @@ func TestAReversalThatTheLedgerWouldRefuseIsFoundInTheFile(t *testing.T) {
 		`the status "dormant" must be`:   ",,,,bob,EUR,,,,liability,,dormant\n",
 	} {
 		wantNamed(t, read(t, copiedAccounts+rows, Options{}).Problems, want)
+	}
+}
+
+const (
+	wholeCopy = "date,transaction,reference,description,account,currency,debit,credit,reverses,type,account_status,metadata," +
+		"hold,hold_credit,hold_amount,hold_captured,hold_expires,closed_through\n" +
+		",,,,,,,,,,,,,,,,,2026-01-31\n" +
+		`,,,,ann,EUR,,,,liability,frozen-by-staff,"{""tier"":""gold""}",,,,,,` + "\n" +
+		",,,,cash,EUR,,,,asset,open,,,,,,,\n,,,,gone,EUR,,,,liability,closed,,,,,,,\n" +
+		"2026-01-15,a,,,cash,EUR,5.00,,,,,,,,,,,\n2026-01-15,a,,,ann,EUR,,5.00,,,,,,,,,,\n"
+	copiedHold = ",,order,,ann,EUR,,,,,,,hld_1,cash,3.00,1.00,2026-02-01T10:00:00Z,\n"
+)
+
+func TestTheHoldsOfACopyComeBeforeItsJournalAndItsClosingsAfterIt(t *testing.T) {
+	var order []string
+	for s := range read(t, wholeCopy+copiedHold, Options{}).steps() {
+		order = append(order, fmt.Sprint(len(s.Accounts), len(s.Holds), len(s.Transactions), len(s.Statuses), s.CloseThrough != 0))
+	}
+	if diff := cmp.Diff([]string{"3 0 0 0 false", "0 1 0 0 false", "0 0 1 0 false", "0 0 0 2 false", "0 0 0 0 true"}, order); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestOnlyTheAccountsOfACopyStayOpenForAJournal(t *testing.T) {
+	p := read(t, wholeCopy+copiedHold, Options{OnlyAccounts: true})
+	got := []any{len(p.Problems), len(p.Holds), len(p.Statuses), p.ClosedThrough == 0, p.Accounts[0].Metadata["tier"], len(p.Warnings)}
+	if diff := cmp.Diff([]any{0, 0, 1, true, "gold", 1}, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestAFaultyHoldOrMetadataOfACopyIsNamed(t *testing.T) {
+	with := func(old, text string) string { return strings.Replace(copiedHold, old, text, 1) }
+	for want, rows := range map[string]string{
+		"hold_credit must be another account":    with("cash", "nobody"),
+		"must be more than hold_captured":        with("1.00", "3.00"),
+		"hold_expires must be":                   with("T10:00:00Z", ""),
+		"all rows of a hold must agree":          copiedHold + with("3.00", "4.00"),
+		`has the reference "order" too`:          copiedHold + with("hld_1", "hld_2"),
+		"gone is closed, but the file gives it":  with("cash", "gone"),
+		"metadata must be a JSON object":         with(",hld_1", "{1},hld_1"),
+		"each key of the metadata must have one": `,,,,ann,EUR,,,,liability,open,"{""tier"":""tin""}",,,,,,` + "\n",
+		"must stand in one row of its own":       ",,,,,,,,,,,,,,,,,2026-01-30\n",
+	} {
+		wantNamed(t, read(t, wholeCopy+rows, Options{}).Problems, want)
 	}
 }
 

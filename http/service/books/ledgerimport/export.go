@@ -14,8 +14,8 @@ import (
 type origin struct {
 	trialBalance bool // it has the columns of one
 	journalRows  int  // that have the id of one of Coffer's transactions
-	accountRows  int  // of a copy, that only declare an account
-	closed       int  // accounts of a copy
+	accountRows  int  // of a copy, that declare an account, a hold or the closed period
+	closed       int  // accounts of a copy that stay frozen instead
 	reformatted  bool // an amount is not written as Coffer writes it
 }
 
@@ -83,7 +83,7 @@ func bareReference(reference string) string { return api.Uncell(statement.Bare(a
 // warnings name what the old ledger knows and its export does not say.
 func (o origin) warnings(f form) (all []string) {
 	if f.isCopy {
-		return o.copyWarnings()
+		return o.copyWarnings(f)
 	}
 	if o.trialBalance || o.journalRows > 0 {
 		all = append(all, "this export of a ledger has no statuses, overdrafts, metadata, holds or unused accounts: "+

@@ -76,7 +76,7 @@ const (
 // moneyColumns show that a file is more than a list of accounts, although not all of them are read.
 var moneyColumns = []string{"date", "transaction", "debit", "credit", "balance", "closing", "amount", "opening", "debits", "credits"}
 
-var knownColumns = slices.Concat(moneyColumns, []string{"account", "name", "type", "currency", "overdraft", "reference", "description", "reverses", statusColumn, "ceiling", "txnidx", "commodity"})
+var knownColumns = slices.Concat(moneyColumns, wholeCopyColumns, []string{"account", "name", "type", "currency", "overdraft", "reference", "description", "reverses", statusColumn, "ceiling", "txnidx", "commodity"})
 
 // form is what the header of a file says.
 type form struct {
@@ -87,11 +87,13 @@ type form struct {
 	debit     string // the column of the amounts that are added
 	credit    string // that of the amounts that are taken off, if there is one
 	isCopy    bool   // it has the statuses of accounts and marks reversals, as the journal's format copy does
+	isWhole   bool   // it is a copy that also has holds, metadata and the closed period, which those of release 0.6 lack
 }
 
 // formOf returns the form of a sheet, or why it has none.
 func formOf(s *statement.Sheet, o Options) (f form, fault string) {
 	f = form{kind: Balances, account: "account", debit: "debit", credit: "credit", isCopy: s.Has("reverses") && s.Has(statusColumn)}
+	f.isWhole = f.isCopy && s.Has(holdColumn)
 	if !s.Has("account") {
 		f.account = "name"
 	}
@@ -113,7 +115,7 @@ func formOf(s *statement.Sheet, o Options) (f form, fault string) {
 	case f.isHledger && s.Has(f.debit):
 		f.kind = Journal
 	case o.OnlyAccounts, !s.Has(moneyColumns...) && o.Date == 0:
-		return form{kind: Accounts, account: f.account, currency: f.currency, isCopy: f.isCopy}, ""
+		return form{kind: Accounts, account: f.account, currency: f.currency, isCopy: f.isCopy, isWhole: f.isWhole}, ""
 	case sides && s.Has("transaction", "reference"):
 		f.kind = Journal
 	case sides && s.Has("date"):
@@ -147,6 +149,11 @@ func (f form) columns() []string {
 	}[f.kind], f.account, "type", f.currency, "overdraft", "ceiling", f.debit, f.credit)
 	if f.isCopy {
 		columns = append(columns, "reverses", statusColumn)
+	}
+	if f.isWhole && f.kind == Journal {
+		columns = append(columns, wholeCopyColumns...)
+	} else if f.isWhole {
+		columns = append(columns, metadataColumn)
 	}
 	return columns
 }

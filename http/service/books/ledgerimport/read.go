@@ -7,25 +7,30 @@ import (
 	"io"
 	"slices"
 
+	"coffer/fsm/ledger"
 	"coffer/http/service/bank/statement"
 )
 
 // Plan is a file as it will be booked. One with Problems cannot be.
 type Plan struct {
-	Kind         Kind
-	File         string // its SHA-256
-	Options      Options
-	Rows         int
-	Ignored      []string // columns that were not read
-	Accounts     []Account
-	Transactions []Transaction // by date, then as in the file
-	Warnings     []string      // what a person should know of a file that can be booked
-	Renamed      []Renaming
-	Unknown      []string // commodities of hledger that the ledger does not know
-	Empty        int      // transactions that move nothing, and are left out
+	Kind          Kind
+	File          string // its SHA-256
+	Options       Options
+	Rows          int
+	Ignored       []string // columns that were not read
+	Accounts      []Account
+	Transactions  []Transaction // by date, then as in the file
+	Holds         []Hold
+	Statuses      []Status
+	ClosedThrough ledger.Day // zero for none
+	Warnings      []string   // what a person should know of a file that can be booked
+	Renamed       []Renaming
+	Unknown       []string // commodities of hledger that the ledger does not know
+	Empty         int      // transactions that move nothing, and are left out
 	problemList
 
-	numbered bool // its references are hledger's numbers, which begin at 1 in every file
+	closedLine int  // of ClosedThrough
+	numbered   bool // its references are hledger's numbers, which begin at 1 in every file
 }
 
 // Decimals asks the ledger for those of a currency.
@@ -44,6 +49,7 @@ type reader struct {
 	entries              []*entry
 	byID                 map[string]*entry
 	origin               origin
+	copied               copied
 	zones                zoneNotes
 	purchases            lineCount    // that lack Options.Exchange
 	hledger              *hledgerFile // nil for any other file
@@ -54,6 +60,7 @@ func Read(in io.Reader, o Options, ask Decimals) (*Plan, error) {
 	r := &reader{
 		Plan: &Plan{Options: o}, ask: ask, decimals: map[string]int{}, named: map[string]int{}, overdrafts: map[int]statement.Cell{}, byID: map[string]*entry{},
 		ceilings: map[int]statement.Cell{},
+		copied:   copied{holdByID: map[string]int{}},
 		dates:    statement.Dates(o.Dates, "add --dates DMY, MDY or YMD"),
 		amounts:  statement.Amounts(o.Decimal, "add --decimal point or --decimal comma"),
 	}
@@ -94,7 +101,7 @@ func (r *reader) rows(in io.Reader) error {
 	}
 	r.Kind, r.Ignored = r.kind, sheet.Others(r.columns()...)
 	r.origin.trialBalance = isTrialBalance(sheet)
-	sheet.Trust(isExported)
+	sheet.Trust(r.isWrittenByCoffer)
 	read := r.row
 	if r.isHledger {
 		r.hledger = newHledgerFile(asPrinted)

@@ -166,6 +166,7 @@ func TestARunThatStopsCountsWhatItHasBooked(t *testing.T) {
 
 func FuzzRead(f *testing.F) {
 	f.Add(journal, false)
+	f.Add(wholeCopy+copiedHold, false)
 	f.Add("name;type;currency;overdraft\nann;liability;KWD;1,5\nbob;asset;JPY;unlimited\n", false)
 	f.Add("account,type,currency,balance\ncash,asset,EUR,5\nequity:import:EUR,equity,EUR,5\n", true)
 	f.Fuzz(func(t *testing.T, file string, dated bool) {

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
@@ -29,8 +31,10 @@ type sorting struct {
 
 	accounts  []*Account
 	fresh     []*Transaction
+	holds     []*Hold
+	statuses  []book.CopiedStatus
 	originals []book.Original // of the reversals in fresh
-	items     []int           // the places of accounts and fresh in the step
+	items     []int           // the places of accounts, fresh, holds and statuses in the step
 	faults    []Fault
 	shared    []int // see Outcome.Shared
 }
@@ -38,6 +42,9 @@ type sorting struct {
 // Take submits what is new in a step, with its descriptions encrypted. If another run books the same
 // meanwhile, the references keep it from being booked twice.
 func (d Receiver) Take(c *api.Call, name string, s *Step) (Outcome, error) {
+	if s.CloseThrough != 0 {
+		return d.closePeriod(c, name, s.CloseThrough)
+	}
 	var found sorting
 	err := c.Read(func(v *store.View) error {
 		l, err := book.Writable(v, name)
@@ -50,7 +57,7 @@ func (d Receiver) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 	if err != nil || len(found.items) == 0 || isStoppedByFaults {
 		return Outcome{Faults: found.faults, Shared: found.shared}, err
 	}
-	step := book.Step{Ledger: name, File: s.File, Originals: found.originals}
+	step := book.Step{Ledger: name, File: s.File, Originals: found.originals, Statuses: found.statuses}
 	offset, err := books.OffsetAt(found.ledger.Zone, c.Time())
 	for _, a := range found.accounts {
 		opening, errOpening := d.opening(c, name, a)
@@ -61,6 +68,11 @@ func (d Receiver) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 		draft, errDraft := d.draft(c, name, t, offset)
 		step.Drafts, err = append(step.Drafts, draft), cmp.Or(err, errDraft)
 	}
+	for _, h := range found.holds {
+		hold, errHold := d.hold(c, name, h)
+		step.Holds = append(step.Holds, hold)
+		err = cmp.Or(err, errHold)
+	}
 	if err != nil {
 		return Outcome{}, err
 	}
@@ -68,7 +80,9 @@ func (d Receiver) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 	for _, f := range done.Faults {
 		found.faults = append(found.faults, Fault{Item: found.items[f.Item], Reason: reasonOf(f.Refusal), Rule: f.Refusal.Code})
 	}
-	return Outcome{int(done.Opened), int(done.Booked), found.faults, found.shared}, err
+	return Outcome{
+		Opened: int(done.Opened), Booked: int(done.Booked), Placed: int(done.Placed), Restricted: int(done.Restricted), Faults: found.faults, Shared: found.shared,
+	}, err
 }
 
 func (d Receiver) draft(c *api.Call, name string, t *Transaction, offset book.Offset) (book.Draft, error) {
@@ -114,6 +128,18 @@ func (f *sorting) sort(s *Step) {
 		}
 		f.fresh = append(f.fresh, t)
 	}
+	first := len(s.Accounts) + len(s.Transactions)
+	for i := range s.Holds {
+		if known, fault := f.hasHold(&s.Holds[i]); isNew(first+i, known, fault) {
+			f.holds = append(f.holds, &s.Holds[i])
+		}
+	}
+	for i, status := range s.Statuses {
+		wanted := book.CopiedStatus{Name: status.Account, Flags: ledger.Flags(status.Flags)}
+		if has, _ := ledger.Named(f.view, f.ledger.Name, status.Account); isNew(first+len(s.Holds)+i, wanted.IsSetOn(&has), Fault{}) {
+			f.statuses = append(f.statuses, wanted)
+		}
+	}
 }
 
 func (d Receiver) opening(c *api.Call, name string, a *Account) (o book.Opening, err error) {
@@ -121,9 +147,11 @@ func (d Receiver) opening(c *api.Call, name string, a *Account) (o book.Opening,
 	if a.Ceiling != nil && *a.Ceiling != book.Unlimited {
 		o.Ceiling = a.Ceiling
 	}
+	texts := books.Texts{Description: a.Description, Metadata: a.Metadata}
 	if a.Original != "" {
-		o.Texts, err = books.Texts{Metadata: map[string]string{"name": a.Original}}.Stored(c, d.Personal, name, books.OfAccounts)
+		texts.Metadata = map[string]string{"name": a.Original}
 	}
+	o.Texts, err = texts.Stored(c, d.Personal, name, books.OfAccounts)
 	return o, err
 }
 
@@ -150,8 +178,10 @@ func (f *sorting) mayShare(a *Account) bool {
 	return isUsed && f.oldNameOf(has) == ""
 }
 
-func (f *sorting) oldNameOf(has ledger.Account) string {
-	return personal.Value[books.Texts](f.people, book.Describe(f.view, has).Texts).Metadata["name"]
+func (f *sorting) oldNameOf(has ledger.Account) string { return f.metadataOf(has)["name"] }
+
+func (f *sorting) metadataOf(has ledger.Account) map[string]string {
+	return personal.Value[books.Texts](f.people, book.Describe(f.view, has).Texts).Metadata
 }
 
 // faultOf returns a fault that has yet to get its item.
@@ -183,6 +213,8 @@ func (f *sorting) hasAccount(a *Account) (known bool, fault Fault) {
 		fault = faultOf("%s has another overdraft in the ledger, and an import changes no account: correct the file, or change the account first", a.Name)
 	case a.Ceiling != nil && *a.Ceiling != book.CeilingOf(&has):
 		fault = faultOf("%s has another ceiling in the ledger, and an import changes no account: correct the file, or change the account first", a.Name)
+	case len(a.Metadata) > 0 && !maps.Equal(a.Metadata, f.metadataOf(has)):
+		fault = faultOf("%s has other metadata in the ledger, and an import changes no account: correct the file, or change the account first", a.Name)
 	case a.Frozen && has.Flags&(ledger.Freezes|ledger.Closed) == 0:
 		fault = faultOf("%s is open in the ledger but not in the file, and an import changes no account: freeze it first", a.Name)
 	}
@@ -197,6 +229,8 @@ var reasons = map[string]string{
 	book.ErrExceedsOriginal.Code: "this refund is more than what is left of its original in the ledger, which is {remaining} minor units on {account}",
 	book.ErrUnknownCurrency.Code: "the ledger does not know the currency",
 	ledger.ErrClosed.Code:        "the account {account} is closed",
+	ledger.ErrNotEmpty.Code:      "the account {account} cannot be closed, because it has a balance or a hold in the ledger",
+	approval.ErrPending.Code:     "the closing has to wait until the pending requests {approvalIds} are approved or rejected",
 	ledger.ErrTooLarge.Code:      "a sum would exceed 2^63-1 minor units",
 }
 

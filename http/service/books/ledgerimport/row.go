@@ -15,6 +15,7 @@ import (
 type entry struct {
 	id, reference, description string
 	reverses                   string // the id of another entry
+	metadata                   map[string]string
 	rows                       []row
 }
 
@@ -28,13 +29,24 @@ func (r *reader) row(in statement.SheetRow) error {
 	if exported {
 		r.origin.journalRows++
 	}
+	if r.isWhole && cell(closedColumn) != "" {
+		r.origin.accountRows++
+		return r.closing(in)
+	}
 	before := len(r.Accounts)
 	at, err := r.accountOf(line, cell)
 	if err == nil && r.isCopy {
 		err = r.status(line, at, cell(statusColumn))
 	}
+	if err == nil && r.isWhole && declaresAccount(in) {
+		err = r.accountTexts(&r.Accounts[at], in)
+	}
 	if err != nil || r.kind == Accounts {
 		return err
+	}
+	if r.isWhole && cell(holdColumn) != "" {
+		r.origin.accountRows++
+		return r.hold(at, in)
 	}
 	if r.isCopy && declaresAccount(in) {
 		r.origin.accountRows++
@@ -162,15 +174,13 @@ func (r *reader) limit(line, at int, column, text string, limits map[int]stateme
 // join adds a row to its transaction, wherever the others stand.
 func (r *reader) join(one row, id string, in statement.SheetRow, exported bool) error {
 	reference, description := textsOf(in, exported)
-	if err := errors.Join(checkID(one.line, "transaction", id), checkID(one.line, "reference", reference)); err != nil {
+	if err := errors.Join(checkID(one.line, "transaction", id), checkID(one.line, "reference", reference), checkDescription(one.line, description)); err != nil {
 		return err
 	}
 	key := "t" + id
 	switch {
 	case id == "" && reference == "":
 		return faultAt(one.line, "the row needs a transaction or a reference, which says what rows belong together")
-	case utf8.RuneCountInString(description) > maxDescription || strings.ContainsRune(description, 0):
-		return faultAt(one.line, "the description must have at most %d characters, and no NUL", maxDescription)
 	case id == "":
 		key = "r" + reference
 	}
@@ -190,6 +200,9 @@ func (r *reader) join(one row, id string, in statement.SheetRow, exported bool) 
 		e.reverses = strings.Clone(plainNumber(in.Cell("reverses")))
 	}
 	e.rows = append(e.rows, one)
+	if r.isWhole {
+		return addMetadata(&e.metadata, in)
+	}
 	return nil
 }
 

@@ -1,7 +1,6 @@
 package ledgerimport
 
 import (
-	"cmp"
 	"fmt"
 	"iter"
 	"slices"
@@ -19,19 +18,47 @@ type Node interface {
 
 // Summary says what a run has done, or what a dry run would do.
 type Summary struct {
-	Kind         Kind       `json:"kind,omitempty"`
-	File         string     `json:"sha256,omitempty"`
-	DryRun       bool       `json:"dryRun"`
-	Rows         int        `json:"rows"`
-	Accounts     Count      `json:"accounts"`
-	Transactions Count      `json:"transactions"`
-	Ignored      []string   `json:"ignoredColumns,omitempty"`
-	Empty        int        `json:"emptyTransactions,omitempty"`
-	Renamed      []Renaming `json:"renamedAccounts,omitempty"`
-	Unknown      []string   `json:"unknownCommodities,omitempty"`
-	Problems     []Problem  `json:"problems,omitempty"`
-	Unlisted     int        `json:"unlistedProblems,omitempty"`
-	Warnings     []string   `json:"warnings,omitempty"` // only if something is new
+	Kind          Kind       `json:"kind,omitempty"`
+	File          string     `json:"sha256,omitempty"`
+	DryRun        bool       `json:"dryRun"`
+	Rows          int        `json:"rows"`
+	Accounts      Count      `json:"accounts"`
+	Transactions  Count      `json:"transactions"`
+	Holds         Count      `json:"holds,omitzero"`
+	Statuses      Count      `json:"statuses,omitzero"` // accounts that are closed, or frozen by staff
+	Closings      Count      `json:"closings,omitzero"`
+	ClosedThrough string     `json:"closedThrough,omitempty"`
+	Ignored       []string   `json:"ignoredColumns,omitempty"`
+	Empty         int        `json:"emptyTransactions,omitempty"`
+	Renamed       []Renaming `json:"renamedAccounts,omitempty"`
+	Unknown       []string   `json:"unknownCommodities,omitempty"`
+	Problems      []Problem  `json:"problems,omitempty"`
+	Unlisted      int        `json:"unlistedProblems,omitempty"`
+	Warnings      []string   `json:"warnings,omitempty"` // only if something is new
+}
+
+// Added is how many items are new.
+func (s *Summary) Added() int {
+	return s.Accounts.New + s.Transactions.New + s.Holds.New + s.Statuses.New + s.Closings.New
+}
+
+// count adds a step that the node has taken, and returns the number of its items. Accounts that a step only brings do not count.
+func (s *Summary) count(step *Step, out *Outcome) (items int) {
+	count, added := &s.Accounts, out.Opened
+	switch items = len(step.Accounts); {
+	case len(step.Transactions) > 0:
+		count, added, items = &s.Transactions, out.Booked, len(step.Transactions)
+	case len(step.Holds) > 0:
+		count, added, items = &s.Holds, out.Placed, len(step.Holds)
+	case len(step.Statuses) > 0:
+		count, added, items = &s.Statuses, out.Restricted, len(step.Statuses)
+	case step.CloseThrough != 0:
+		count, added, items = &s.Closings, out.Closings, 1
+		s.ClosedThrough = step.CloseThrough.String()
+	}
+	count.New += added
+	count.Known += items - added
+	return items
 }
 
 // Count tells what a run has added from what the ledger had.
@@ -49,8 +76,8 @@ func (p *Plan) Run(n Node, dryRun bool, progress func(phase string, done, all ui
 	switch {
 	case err != nil || len(p.Problems) > 0:
 		sum = Summary{}
-	case !dryRun && sum.Accounts.New+sum.Transactions.New > 0:
-		sum, err = Summary{}, n.Begin(Beginning{p.File, p.Options.String(), len(p.Accounts), len(p.Transactions)})
+	case !dryRun && sum.Added() > 0:
+		sum, err = Summary{}, n.Begin(Beginning{p.File, p.Options.String(), len(p.Accounts), len(p.Transactions), len(p.Holds)})
 		if err == nil {
 			sum, err = p.pass(n, false, func(done, all uint64) { progress("booking", done, all) })
 		}
@@ -61,7 +88,7 @@ func (p *Plan) Run(n Node, dryRun bool, progress func(phase string, done, all ui
 	sum.Empty = p.Empty
 	sum.Renamed = p.Renamed
 	sum.Unknown = p.Unknown
-	if sum.Accounts.New+sum.Transactions.New > 0 {
+	if sum.Added() > 0 {
 		sum.Warnings = p.Warnings
 	}
 	return sum, err
@@ -70,42 +97,51 @@ func (p *Plan) Run(n Node, dryRun bool, progress func(phase string, done, all ui
 // pass sends all steps. A dry run opens no account, so each of its steps brings those that it needs.
 func (p *Plan) pass(n Node, dryRun bool, progress func(done, all uint64)) (sum Summary, err error) {
 	fit, done := map[string]*Account{}, 0
-	for step := range p.steps() {
-		count, items := &sum.Accounts, len(step.Accounts)+len(step.Transactions)
-		if len(step.Transactions) > 0 {
-			if count = &sum.Transactions; dryRun {
-				step.bring(fit)
-			}
+	all := len(p.Accounts) + len(p.Holds) + len(p.Transactions) + len(p.Statuses) + min(int(p.ClosedThrough), 1)
+	for whole := range p.steps() {
+		step, opensAccounts := whole, len(whole.Accounts) > 0
+		if dryRun && !opensAccounts {
+			step.bring(fit)
 		}
 		out, err := n.Take(step, dryRun)
 		if err != nil {
 			return sum, err
 		}
-		for i := 0; dryRun && count == &sum.Accounts && i < len(step.Accounts); i++ {
-			fit[step.Accounts[i].Name] = &step.Accounts[i]
-		}
-		if dryRun && count == &sum.Accounts {
+		if dryRun && opensAccounts {
+			for i := range step.Accounts {
+				fit[step.Accounts[i].Name] = &step.Accounts[i]
+			}
 			p.warnOfShared(step.Accounts, out.Shared)
 		}
 		for _, f := range out.Faults {
 			if f.Item < len(step.Accounts) {
 				delete(fit, step.Accounts[f.Item].Name)
-				p.list(Problem{Line: step.Accounts[f.Item].line, Reason: f.Reason, rule: f.Rule})
-			} else {
-				p.list(Problem{Line: step.Transactions[f.Item-len(step.Accounts)].line, Reason: p.advise(f.Reason), rule: f.Rule})
 			}
+			p.list(p.problemOf(&step, f))
 		}
 		if len(out.Faults) > 0 && !dryRun {
 			break
 		}
-		added := out.Booked
-		if count == &sum.Accounts {
-			added = out.Opened
-		}
-		count.New, count.Known, done = count.New+added, count.Known+items-added, done+items
-		progress(uint64(done), uint64(len(p.Accounts)+len(p.Transactions)))
+		done += sum.count(&whole, &out)
+		progress(uint64(done), uint64(all))
 	}
 	return sum, nil
+}
+
+func (p *Plan) problemOf(step *Step, f Fault) Problem {
+	problem := Problem{Line: p.closedLine, Reason: f.Reason, rule: f.Rule}
+	switch item := f.Item - len(step.Accounts); {
+	case item < 0:
+		problem.Line = step.Accounts[f.Item].line
+	case len(step.Transactions) > 0:
+		problem.Line = step.Transactions[item].line
+		problem.Reason = p.advise(f.Reason)
+	case len(step.Holds) > 0:
+		problem.Line = step.Holds[item].line
+	case len(step.Statuses) > 0:
+		problem.Line = step.Statuses[item].line
+	}
+	return problem
 }
 
 // maxSharedWarnings keeps the warnings of a large chart of accounts readable. The further accounts of a step share one warning.
@@ -136,20 +172,37 @@ func (p *Plan) advise(reason string) string {
 	return reason + ": a booked transaction never changes, so import a correction as a transaction with a new number and reference"
 }
 
-// steps iterates over those of the accounts, and then those of the transactions.
+// steps iterates over the parts of the plan. The holds come before the transactions, so that an interrupted import leaves no
+// held money available. What would refuse the transactions comes after them.
 func (p *Plan) steps() iter.Seq[Step] {
-	return func(yield func(Step) bool) {
-		for some := range slices.Chunk(p.Accounts, stepItems) {
-			if !yield(Step{File: p.File, Accounts: some}) {
-				return
-			}
-		}
-		for left := p.Transactions; len(left) > 0; {
+	var all []Step
+	for some := range parts(p.Accounts, (*Account).size) {
+		all = append(all, Step{File: p.File, Accounts: some})
+	}
+	for some := range parts(p.Holds, (*Hold).size) {
+		all = append(all, Step{File: p.File, Holds: some})
+	}
+	for some := range parts(p.Transactions, (*Transaction).size) {
+		all = append(all, Step{File: p.File, Transactions: some})
+	}
+	for some := range slices.Chunk(p.Statuses, stepItems) {
+		all = append(all, Step{File: p.File, Statuses: some})
+	}
+	if p.ClosedThrough != 0 {
+		all = append(all, Step{File: p.File, CloseThrough: p.ClosedThrough})
+	}
+	return slices.Values(all)
+}
+
+// parts cuts a list into what one step can take.
+func parts[T any](left []T, sizeOf func(*T) int) iter.Seq[[]T] {
+	return func(yield func([]T) bool) {
+		for len(left) > 0 {
 			count := 0
 			for size := 0; count < min(len(left), stepItems) && size < stepBytes; count++ {
-				size += left[count].size()
+				size += sizeOf(&left[count])
 			}
-			if !yield(Step{File: p.File, Transactions: left[:count]}) {
+			if !yield(left[:count:count]) {
 				return
 			}
 			left = left[count:]
@@ -157,16 +210,26 @@ func (p *Plan) steps() iter.Seq[Step] {
 	}
 }
 
+// members is about what the names of an object's fields add to a step, in bytes.
+const members = 64
+
+func sizeOfMetadata(pairs map[string]string) (size int) {
+	for name, value := range pairs {
+		size += len(name) + len(value) + members
+	}
+	return size
+}
+
+func (a *Account) size() int { return len(a.Description) + sizeOfMetadata(a.Metadata) }
+
+func (h *Hold) size() int { return len(h.Reference) + len(h.Description) + sizeOfMetadata(h.Metadata) }
+
 // size is about what a transaction adds to a step, in bytes.
 func (t *Transaction) size() int {
-	const members = 64
-	size := len(t.Reference) + len(t.ID) + len(t.Description)
+	size := len(t.Reference) + len(t.ID) + len(t.Description) + sizeOfMetadata(t.Metadata)
 	if t.Reverses != nil {
 		size += len(t.Reverses.Reference) + len(t.Reverses.ID) + members
 		size += (&Transaction{Postings: t.Reverses.Postings}).size()
-	}
-	for name, value := range t.Metadata {
-		size += len(name) + len(value) + members
 	}
 	for _, p := range t.Postings {
 		size += len(p.Debit) + len(p.Credit) + members
@@ -174,17 +237,29 @@ func (t *Transaction) size() int {
 	return size
 }
 
-// bring adds the accounts of the step's transactions. It leaves out a transaction with an account
+// bring adds the accounts of the step's items, without their texts. It leaves out an item with an account
 // that is not fit, whose problem is reported already.
 func (s *Step) bring(fit map[string]*Account) {
-	s.Transactions = slices.DeleteFunc(slices.Clone(s.Transactions), func(t Transaction) bool {
-		return slices.ContainsFunc(t.Postings, func(p Posting) bool { return fit[p.Debit] == nil || fit[p.Credit] == nil })
-	})
+	isUnfit := func(p Posting) bool { return fit[p.Debit] == nil || fit[p.Credit] == nil }
+	s.Transactions = slices.DeleteFunc(slices.Clone(s.Transactions), func(t Transaction) bool { return slices.ContainsFunc(t.Postings, isUnfit) })
+	s.Holds = slices.DeleteFunc(slices.Clone(s.Holds), func(h Hold) bool { return isUnfit(h.Posting) })
+	s.Statuses = slices.DeleteFunc(slices.Clone(s.Statuses), func(status Status) bool { return fit[status.Account] == nil })
+	var names []string
 	for _, t := range s.Transactions {
 		for _, p := range t.Postings {
-			s.Accounts = append(s.Accounts, *fit[p.Debit], *fit[p.Credit])
+			names = append(names, p.Debit, p.Credit)
 		}
 	}
-	slices.SortFunc(s.Accounts, func(a, b Account) int { return cmp.Compare(a.Name, b.Name) })
-	s.Accounts = slices.Compact(s.Accounts)
+	for _, h := range s.Holds {
+		names = append(names, h.Debit, h.Credit)
+	}
+	for _, status := range s.Statuses {
+		names = append(names, status.Account)
+	}
+	slices.Sort(names)
+	for _, name := range slices.Compact(names) {
+		a := *fit[name]
+		a.Description, a.Metadata = "", nil
+		s.Accounts = append(s.Accounts, a)
+	}
 }

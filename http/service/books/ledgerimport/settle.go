@@ -68,6 +68,9 @@ func (r *reader) settle() {
 	if r.isCopy && len(r.Problems) == 0 {
 		r.linkReversals()
 	}
+	if r.isWhole && r.kind == Journal && len(r.Problems) == 0 {
+		r.settleCopy(ways{dates, amounts})
+	}
 }
 
 const addEquity = ". If the difference is the owners' capital, add a row for it with the type equity"
@@ -91,7 +94,7 @@ func (r *reader) value(c statement.Cell, way, line, account int) (ledger.Amount,
 
 // sum returns a transaction without postings, and its legs that are not zero.
 func (r *reader) sum(e *entry, w ways) (t Transaction, legs []leg, err error) {
-	t = Transaction{Reference: cmp.Or(e.reference, idPrefix+e.id), ID: e.id, Day: r.Options.Date, Description: e.description, line: e.rows[0].line}
+	t = Transaction{Reference: cmp.Or(e.reference, idPrefix+e.id), ID: e.id, Day: r.Options.Date, Description: e.description, Metadata: e.metadata, line: e.rows[0].line}
 	if r.hledger != nil {
 		t.Metadata = r.hledger.metadataOf(e.id, t.line)
 	}
@@ -101,9 +104,9 @@ func (r *reader) sum(e *entry, w ways) (t Transaction, legs []leg, err error) {
 	places := map[int]int{}
 	for _, one := range e.rows {
 		if date, _ := one.date.In(w.dates); date != 0 {
-			day, ok := ledger.ParseDay(fmt.Sprintf("%04d-%02d-%02d", date/10000, date/100%100, date%100))
-			if !ok {
-				return t, nil, faultAt(one.line, "the date must be in 1971 or later")
+			day, err := dayOf(one.line, date)
+			if err != nil {
+				return t, nil, err
 			}
 			if t.Day = cmp.Or(t.Day, day); day != t.Day {
 				return t, nil, faultAt(one.line, "the transaction has the date %s above, from line %d on: all its rows must have the same date", t.Day, t.line)
@@ -129,6 +132,15 @@ func (r *reader) sum(e *entry, w ways) (t Transaction, legs []leg, err error) {
 		return t, nil, faultAt(t.line, "the date is missing")
 	}
 	return t, slices.DeleteFunc(legs, func(l leg) bool { return l.debit == 0 }), nil
+}
+
+// dayOf converts a date in the form yyyymmdd.
+func dayOf(line int, date int64) (ledger.Day, error) {
+	day, ok := ledger.ParseDay(fmt.Sprintf("%04d-%02d-%02d", date/10000, date/100%100, date%100))
+	if !ok {
+		return 0, faultAt(line, "the date must be in 1971 or later")
+	}
+	return day, nil
 }
 
 func (r *reader) checkBalance(line int, legs []leg, what, advice string) (err error) {

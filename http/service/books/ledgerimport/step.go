@@ -10,8 +10,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/service/books"
 	"coffer/ledgerchain"
+	"coffer/store"
 )
 
 // Limits of a file and of its parts.
@@ -48,7 +48,11 @@ type Account struct {
 	Frozen    bool           `json:"frozen,omitempty"`
 	Twin      bool           `json:"twin,omitempty" doc:"The file also has this number in another spelling, as 01 beside 001, so no spreadsheet has changed it"`
 
-	line int
+	Description string            `json:"description,omitempty" validate:"max=1000"`
+	Metadata    map[string]string `json:"metadata,omitempty"`
+
+	line   int
+	status ledger.Flags // that its rows in a copy have given
 }
 
 func (a *Account) kind() ledger.Kind {
@@ -84,11 +88,40 @@ type Original struct {
 	Postings []Posting `json:"postings,omitempty" validate:"max=128"`
 }
 
-// Step is a part of a file.
+// Hold is an open hold of a copy.
+type Hold struct {
+	ID string `json:"id" validate:"max=200" doc:"In the old ledger"`
+	Posting
+	Captured    ledger.Amount     `json:"captured,omitempty"`
+	ExpiresAt   store.Time        `json:"expiresAt,omitempty" doc:"In microseconds since 1970"`
+	Reference   string            `json:"reference" validate:"required,max=200"`
+	Description string            `json:"description,omitempty" validate:"max=1000"`
+	Metadata    map[string]string `json:"metadata,omitempty"`
+
+	line int
+}
+
+func (h *Hold) fits() bool {
+	hasAccounts := book.IsName(h.Debit) && book.IsName(h.Credit) && h.Debit != h.Credit
+	return hasAccounts && h.Captured >= 0 && h.Captured < h.Amount && h.Amount <= ledger.MaxAmount && h.ExpiresAt >= 0 && fitsMetadata(h.Metadata)
+}
+
+// Status is that of an account of a copy which can be set only after the account's history is booked.
+type Status struct {
+	Account string `json:"account" validate:"max=200"`
+	Flags   int64  `json:"flags" validate:"min=0,max=255" doc:"Closed, or frozen by staff"`
+
+	line int
+}
+
+// Step is a part of a file. Beside accounts it has items of only one kind.
 type Step struct {
 	File         string        `json:"file" validate:"len=64,hexadecimal" doc:"Its SHA-256"`
 	Accounts     []Account     `json:"accounts,omitempty" validate:"max=10000"`
 	Transactions []Transaction `json:"transactions,omitempty" validate:"max=200"`
+	Holds        []Hold        `json:"holds,omitempty" validate:"max=200"`
+	Statuses     []Status      `json:"statuses,omitempty" validate:"max=200"`
+	CloseThrough ledger.Day    `json:"closeThrough,omitempty" validate:"min=0" doc:"Since 1970. A step with it has nothing else"`
 }
 
 // Check refuses what Read never makes.
@@ -96,6 +129,9 @@ func (s *Step) Check() *api.Violation {
 	for _, a := range s.Accounts {
 		if a.Ceiling != nil && *a.Ceiling < book.Unlimited {
 			return &api.Violation{Field: "accounts", Reason: "must each have a ceiling as in the ledger API"}
+		}
+		if !fitsMetadata(a.Metadata) {
+			return &api.Violation{Field: "accounts", Reason: "must each have metadata as in the ledger API"}
 		}
 		if !book.IsName(a.Name) || a.Type != "" && a.kind() == 0 || len(a.Currency) > maxCurrency || a.Overdraft != nil && *a.Overdraft < book.Unlimited {
 			return &api.Violation{Field: "accounts", Reason: "must each have a name, a type, a currency and an overdraft as in the ledger API"}
@@ -106,6 +142,11 @@ func (s *Step) Check() *api.Violation {
 			return &api.Violation{Field: "transactions", Reason: "must each have a reference, a day, and postings between 2 to 256 accounts"}
 		}
 	}
+	for i := range s.Holds {
+		if !s.Holds[i].fits() {
+			return &api.Violation{Field: "holds", Reason: "must each have two accounts, an amount that is not all captured, and metadata as in the ledger API"}
+		}
+	}
 	return nil
 }
 
@@ -113,12 +154,7 @@ func (t *Transaction) fits() bool {
 	unfit := func(p Posting) bool {
 		return !book.IsName(p.Debit) || !book.IsName(p.Credit) || p.Debit == p.Credit || p.Amount < 1 || p.Amount > ledger.MaxAmount
 	}
-	for name, value := range t.Metadata {
-		if !books.FitsPair(name, value) || len(t.Metadata) > book.MaxPairs {
-			return false
-		}
-	}
-	return t.Reference != "" && utf8.RuneCountInString(t.Reference) <= maxReference && utf8.RuneCountInString(t.Description) <= maxDescription &&
+	return fitsMetadata(t.Metadata) && t.Reference != "" && utf8.RuneCountInString(t.Reference) <= maxReference && utf8.RuneCountInString(t.Description) <= maxDescription &&
 		t.Day >= firstDay && t.Day < ledger.LastDay && len(t.Postings) > 0 && len(t.Postings) < MaxLegs && !slices.ContainsFunc(t.Postings, unfit) &&
 		(len(t.Postings) <= MaxLegs/2 || len(t.nets()) <= MaxLegs)
 }
@@ -135,9 +171,12 @@ func (t *Transaction) nets() map[string]ledger.Amount {
 
 // Outcome is what a step has added, or would add. One with Faults has changed nothing.
 type Outcome struct {
-	Opened int     `json:"opened"`
-	Booked int     `json:"booked"`
-	Faults []Fault `json:"faults,omitempty"`
+	Opened     int     `json:"opened"`
+	Booked     int     `json:"booked"`
+	Placed     int     `json:"placed,omitzero"`
+	Restricted int     `json:"restricted,omitzero" doc:"Accounts that have got their status"`
+	Closings   int     `json:"closings,omitzero"`
+	Faults     []Fault `json:"faults,omitempty"`
 	// Shared are the items that have a new name under which the ledger already has an account with transactions, and
 	// without an old name. Only a person can tell whether both are the same.
 	Shared []int `json:"shared,omitempty"`
@@ -145,7 +184,7 @@ type Outcome struct {
 
 // Fault says why an item of a step is refused.
 type Fault struct {
-	Item   int    `json:"item" doc:"The accounts count first, from 0, and then the transactions"`
+	Item   int    `json:"item" doc:"The accounts count first, from 0, and then the other items"`
 	Reason string `json:"reason"`
 	Rule   string `json:"rule,omitempty" doc:"The same for faults that differ only in their values"`
 }
@@ -156,4 +195,5 @@ type Beginning struct {
 	Options      string `json:"options,omitempty" validate:"max=4000,printascii"`
 	Accounts     int    `json:"accounts" validate:"min=0"`
 	Transactions int    `json:"transactions" validate:"min=0"`
+	Holds        int    `json:"holds,omitzero" validate:"min=0"`
 }

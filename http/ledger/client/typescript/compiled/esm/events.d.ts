@@ -68,10 +68,10 @@ export type LedgerEvent = {
     type: "transaction.created" | "transaction.updated" | "transaction.erased";
     data: Transaction;
 } | {
-    type: "account.created" | "account.updated";
+    type: "account.created" | "account.updated" | "account.erased";
     data: Account;
 } | {
-    type: "hold.created" | "hold.adjusted" | "hold.captured" | "hold.released" | "hold.expired";
+    type: "hold.created" | "hold.adjusted" | "hold.captured" | "hold.released" | "hold.expired" | "hold.erased";
     data: Hold;
 } | {
     type: "party.updated" | "screening.updated";
