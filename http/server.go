@@ -57,6 +57,7 @@ func New(o Options) (*Server, error) {
 	chosen := api.Settings(o.Services, func(v *store.View) []string { return settings.Surfaces.Of(v) })
 	strict := api.Settings(o.Services, func(v *store.View) bool { return settings.StrictRequests.Of(v) })
 	takesNull := api.Settings(o.Services, legacyTakesNullAmounts)
+	ignoresUnknown := api.Settings(o.Services, legacyIgnoresUnknownFields)
 	var able []api.Surface
 	for i := range s.surfaces {
 		surface := &s.surfaces[i]
@@ -73,6 +74,7 @@ func New(o Options) (*Server, error) {
 		Proxies: api.Proxies{LastHop: o.TrustProxy}, Hosts: o.Hosts, Logger: o.Access, Observe: o.Observe, Fatal: o.Fatal, Strict: o.Strict, Legacy: o.Legacy,
 		StrictRequests: func() bool { return *strict() }, Retention: settings.RequestKeep.Of, BodyBudget: o.BodyBudget, KeyView: o.KeyView,
 		LegacyTakesNullAmounts: func() bool { return *takesNull() },
+		LegacyIgnoresUnknown:   func() bool { return *ignoresUnknown() }, Ignored: o.Ignored,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("routes: %w", err)

@@ -15,6 +15,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/screening"
+	"coffer/http/api"
 	"coffer/http/api/egress"
 	"coffer/http/api/personal"
 	"coffer/http/api/secret"
@@ -54,8 +55,9 @@ type Node struct {
 	personal *personal.Keys
 	names    *nameindex.Index
 	screener *screener.Screener
-	gate     egress.Gate  // guards every way out
-	egress   *http.Client // for all calls to others
+	ignored  api.IgnoredFields // for the notice of finalize-upgrade
+	gate     egress.Gate       // guards every way out
+	egress   *http.Client      // for all calls to others
 	// ledgerEgress is like egress, for the webhooks of ledgers.
 	ledgerEgress *http.Client
 	rail         *evm.Rail   // to the chains of customers

@@ -63,7 +63,7 @@ func (n *Node) openServer() error {
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
 		Reader: n, Deps: admin.Deps{Proposer: n.site.Acknowledger(n), Personal: n.personal, Tokens: tokens, AuditKeys: n.keys.PublicAuditKeys, NewestSalt: n.keys.NewestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiveForOperators(), Status: n.status, Cluster: members{n.members}, User: userOf, Describe: n.describe, Logger: n.logger,
 			InvitationLink: n.office.InvitationLink, Overview: n.overview, Examine: n.checkup.cluster, Configuration: n.configuration, Screener: n.screener, Link: n.linkMachine(),
-			Services: api.Services{Proposer: n.site.Acknowledger(n), Reader: n, Preview: n.machine.Preview, Watch: n.machine.Watch, Stopping: n.stopping, Pseudonym: n.salt.Pseudonym}}, Epoch: n.epoch, Reasons: n.Reasons,
+			Services: api.Services{Proposer: n.site.Acknowledger(n), Reader: n, Preview: n.machine.Preview, Watch: n.machine.Watch, Stopping: n.stopping, Pseudonym: n.salt.Pseudonym, Ignored: &n.ignored}}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
 	})
 	if err != nil {
@@ -123,7 +123,7 @@ func (n *Node) services() (api.Services, error) {
 	services := api.Services{
 		Proposer: api.FourEyes(n.site.Acknowledger(trusted{n}), n.personal), Reader: trusted{n}, Preview: n.machine.Preview, Tokens: tokens, Latest: n.db.Latest, Revision: n.machine.Revision, Watch: n.machine.Watch, Stopping: n.stopping, Passwords: passwords, Personal: n.personal,
 		Secret: n.secret, Name: n.salt.Name, Pseudonym: n.salt.Pseudonym, ChainKeys: n.salts, Link: n.link, NoMail: n.mailIsOff(), Faults: n.faults, Export: n.exporter(),
-		Production: n.config.Mode == settings.Production, Version: n.config.Version, Logger: n.logger,
+		Production: n.config.Mode == settings.Production, Version: n.config.Version, Logger: n.logger, Ignored: &n.ignored,
 	}
 	if !services.Production {
 		services.MakeSecret = n.deriveSecret

@@ -57,7 +57,7 @@ var SSOSession = Since(2, parsed("COFFER_OIDC_SESSION", "1h", "", "how long a se
 
 // StrictRequests refuses what would otherwise be ignored in the body of a request.
 var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false,
-	"three stricter checks of input: (1) a request with an unknown JSON field is refused, whereas otherwise the field is ignored and named in the header Coffer-Ignored; "+
+	"three stricter checks of input: (1) an unknown JSON field is also refused by the routes that neither move money nor make a credential, which otherwise name it in the header Coffer-Ignored; "+
 		"(2) null is refused in a field whose absence means everything or no limit; "+
 		"(3) a payout with an invalid US routing number is left out of payout files of every format"))
 

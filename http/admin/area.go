@@ -103,7 +103,7 @@ func Surface(deps Deps) api.Surface {
 		Name:    "admin",
 		Schemes: []api.Scheme{{Name: operator, Identify: deps.Identify, Description: "Access to the admin socket."}},
 		Areas: []api.Area{{
-			Name: "admin", Prefix: "/admin/v1", Tag: "Admin", StrictFields: true, NoKeys: true,
+			Name: "admin", Prefix: "/admin/v1", Tag: "Admin", StrictFields: true, LaxQuery: true, NoKeys: true,
 			Envelope: api.ProblemDetails{}, ProblemMedia: api.ProblemDetailsMedia,
 			Codes: codes(), Rejections: fsm.Rejections{fsm.ErrNoVote, fsm.ErrSecondOperator, fsm.ErrUnknownOperator},
 			Routes: append(slices.Concat(a.clusterRoutes(), a.tokenRoutes(), a.userRoutes(), a.keyRoutes(), a.importRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes(), a.ledgerRoutes(), a.bookRoutes(), a.archiveRoutes(), a.screeningRoutes(), a.linkRoutes(), a.riskRoutes()),

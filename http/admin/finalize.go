@@ -71,7 +71,7 @@ func (a *area) planUpgrade(c *api.Call, _ api.Empty) (plan UpgradePlan, err erro
 		return plan, err
 	}
 	err = c.Read(func(v *store.View) error {
-		plan = upgrade{view: v, keys: a.Personal, configured: own}.plan()
+		plan = upgrade{view: v, keys: a.Personal, configured: own, ignored: a.Services.Ignored.List()}.plan()
 		return nil
 	})
 	return plan, err

@@ -26,6 +26,7 @@ func (u upgrade) notices() []Notice {
 		u.strandedPayouts(), u.singleSignOn(), u.firstCredential(),
 		u.unresumedRestores(), u.payoutAddresses(), u.importsByScripts(), u.keysForLines(),
 		u.qashStaff(), u.vaultsPayStaff(), u.depositAddresses(), u.virtuOZStaff(), u.myPayVerseFactors(), u.myPayVerseGrants(),
+		u.unknownFields(),
 	)
 }
 

@@ -43,6 +43,8 @@ type upgrade struct {
 	keys *personal.Keys
 	// configured are the node's variables, some of which take effect only at finalizing.
 	configured settings.Configuration
+	// ignored are the unknown fields that this node has let pass, each with its route.
+	ignored []string
 }
 
 func (u upgrade) plan() UpgradePlan {

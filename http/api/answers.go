@@ -77,7 +77,7 @@ func (a *Area) problems(r Route) ([]*Problem, error) {
 		if !r.Spec.RawBody {
 			add(fsm.Invalid, CodeMediaType, cmp.Or(a.Malformed, CodeValidation))
 		}
-		if a.StrictFields || r.ReadsJSON() { // Options.StrictRequests may say so.
+		if (a.StrictFields || r.ReadsJSON()) && r.Spec.Unknown != AcceptUnknown { // Options.StrictRequests may say so.
 			add(fsm.Invalid, CodeUnknownField)
 		}
 	}

@@ -12,7 +12,8 @@ import (
 // binder fills the input of one route from requests.
 type binder struct {
 	plan     *binding.Plan
-	strict   bool
+	strict   bool     // refuses unknown members whatever else the request says
+	accepts  []string // see Spec.Accepts
 	limit    int64    // bytes of a body
 	writes   bool     // takes a body
 	form     bool     // the body is a form
@@ -30,29 +31,46 @@ type binder struct {
 // bind reads, decodes and validates the request into v.
 func (b *binder) bind(c *Call, v reflect.Value) *Problem {
 	var f binding.Found
+	t := tolerance{refuseUnknown: b.strict}
 	if b.writes {
-		if problem := b.readBody(c, v, &f); problem != nil {
+		if problem := b.readBody(c, v, &f, &t); problem != nil {
 			return problem
 		}
 	}
 	if problem := b.readParameters(c, v, &f); problem != nil {
 		return problem
 	}
+	if b.pairs {
+		t.ignored = nil // The handler reads them.
+	}
+	if t.ignored != nil || b.writes && c.request.URL.RawQuery != "" {
+		if problem := b.judgeUnknown(c, v, f, t.ignored); problem != nil {
+			return problem
+		}
+	}
+	return b.check(c, v, f)
+}
+
+// check validates an input that has been read.
+func (b *binder) check(c *Call, v reflect.Value, f binding.Found) *Problem {
 	violation, from := b.plan.Check(v, f)
 	switch {
 	case violation == nil:
 		return nil
 	case from == binding.FromPath:
 		return b.notFound
+	case violation.Code == CodeUnknownField:
+		return withHint(violation, b.hintForField(c, violation))
 	}
 	return Violated(violation)
 }
 
 // newBinder compiles the input of a route with parameters path.
 func newBinder(r *Route, area *Area, path []string) (*binder, error) {
-	b := &binder{strict: area.StrictFields, limit: r.Spec.MaxBody(), writes: r.HasBody(), path: path, common: area.Parameters, prefixed: r.Spec.Prefixed}
+	b := &binder{accepts: r.Spec.Accepts, limit: r.Spec.MaxBody(), writes: r.HasBody(), path: path, common: area.Parameters, prefixed: r.Spec.Prefixed}
 	b.raw, b.parts = r.Spec.RawBody, len(r.Spec.Parts) > 0
 	b.pairs = r.Spec.Pairs
+	b.strict = area.StrictFields && !b.pairs && !r.mayAcceptUnknown()
 	b.notFound = &Problem{Kind: fsm.NotFound, Code: CodeNotFound}
 	if r.Spec.NotFound != nil {
 		b.notFound = rejected(r.Spec.NotFound)
@@ -65,8 +83,8 @@ func newBinder(r *Route, area *Area, path []string) (*binder, error) {
 		return nil, err
 	}
 	err = b.matches(path)
-	b.closed = area.StrictQuery || !b.writes && (b.query || hasRows(r.Out))
-	if area.StrictQuery && r.Writes() {
+	b.closed = area.StrictQuery && !r.mayAcceptUnknown() || !b.writes && (b.query || hasRows(r.Out))
+	if r.Writes() {
 		b.common = append([]string{"dryRun"}, b.common...)
 	}
 	return b, err

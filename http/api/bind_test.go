@@ -29,7 +29,7 @@ func bindTo[In any](t testing.TB, method, pattern string, change ...func(*Area))
 		Routes: []Route{route(method, pattern, func(_ *Call, in In) (Empty, error) {
 			b.last = in
 			return Empty{}, nil
-		}, Spec{Summary: "Keeps its input", Auth: Public, NotFound: errNoThing})},
+		}, Spec{Summary: "Keeps its input", Auth: Public, NotFound: errNoThing, Unknown: IgnoreUnknown})},
 	}
 	for _, c := range change {
 		c(&area)

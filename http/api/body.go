@@ -30,7 +30,7 @@ func (b *binder) readOther(c *Call) *Problem {
 
 // readBody reads the body and its members; with an idempotency key it also
 // makes the fingerprint.
-func (b *binder) readBody(c *Call, v reflect.Value, f *binding.Found) *Problem {
+func (b *binder) readBody(c *Call, v reflect.Value, f *binding.Found, t *tolerance) *Problem {
 	if b.raw || b.parts {
 		return b.readOther(c)
 	}
@@ -50,7 +50,7 @@ func (b *binder) readBody(c *Call, v reflect.Value, f *binding.Found) *Problem {
 		return &Problem{Kind: fsm.Invalid, Code: CodeMediaType}
 	}
 	c.body = string(body)
-	return b.readJSON(c, body, v, f)
+	return b.readJSON(c, body, v, f, t)
 }
 
 // tolerance says what one decoding refuses, and tells afterwards what it has let pass.
@@ -60,22 +60,16 @@ type tolerance struct {
 	nulls         binding.Nulls
 }
 
-// readJSON asks whether the call is strict only if the body has something that a strict one must not have.
-func (b *binder) readJSON(c *Call, body []byte, v reflect.Value, f *binding.Found) *Problem {
-	t := tolerance{refuseUnknown: b.strict && !b.pairs}
-	err := b.decode(c, body, v, f, &t)
-	hasUnknown := t.ignored != nil && !b.pairs
-	if err == nil && (hasUnknown || t.nulls.Passed) {
+// readJSON asks whether nulls are refused only if the body has one that may be. It leaves unknown members to judgeUnknown.
+func (b *binder) readJSON(c *Call, body []byte, v reflect.Value, f *binding.Found, t *tolerance) *Problem {
+	err := b.decode(c, body, v, f, t)
+	if err == nil && t.nulls.Passed {
 		strict, guardsMoney, unsure := c.strictness(t.nulls.PassedMoney)
 		switch {
 		case unsure != nil:
 			return ProblemOf(unsure, false)
-		case strict:
-			err = b.decode(c, body, v, f, &tolerance{refuseUnknown: true, nulls: binding.Nulls{Refuse: true}})
-		case guardsMoney:
-			err = b.decode(c, body, v, f, &tolerance{refuseUnknown: t.refuseUnknown, nulls: binding.Nulls{RefuseMoney: true}})
-		case hasUnknown:
-			c.set(HeaderIgnored, t.ignored.String())
+		case strict || guardsMoney:
+			err = b.decode(c, body, v, f, &tolerance{refuseUnknown: t.refuseUnknown, nulls: binding.Nulls{Refuse: strict, RefuseMoney: guardsMoney}})
 		}
 	}
 	if err != nil {
@@ -108,7 +102,7 @@ func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found,
 				return
 			}
 		}
-		r := binding.Reading{Plan: b.plan, Into: v, Text: c.body, Strict: t.refuseUnknown, Nulls: t.nulls}
+		r := binding.Reading{Plan: b.plan, Into: v, Text: c.body, Strict: t.refuseUnknown, Accepts: b.accepts, Nulls: t.nulls}
 		if err = json.Unmarshal(body, &r, jsontext.AllowDuplicateNames(checked), jsontext.AllowInvalidUTF8(checked)); err == nil {
 			*f, t.ignored, t.nulls = r.Found, r.Ignored, r.Nulls
 		}

@@ -217,7 +217,7 @@ func TestDryRun(t *testing.T) {
 	if len(b.log.requests) != 0 {
 		t.Fatal("an unclear dry run has reached the log")
 	}
-	do(t, m, "POST", "/api/money/transfer?dryRun=false&x=1", goodTransfer, as("usr_ann")).is(t, 200)
+	do(t, m, "POST", "/api/money/transfer?dryRun=false&_=1", goodTransfer, as("usr_ann")).is(t, 200)
 	if len(b.log.requests) != 1 {
 		t.Fatal("dryRun=false has not reached the log")
 	}
@@ -268,7 +268,7 @@ func TestFingerprintCoversTheQuery(t *testing.T) {
 		return Empty{}, err
 	}, Spec{Summary: "Give", Auth: Bearer, Rejections: move.Rejects}))
 	m := b.mux()
-	do(t, m, "POST", "/api/money/give?amount=1&x=1", "", as("usr_ann"), key("k1")).is(t, 200)
+	do(t, m, "POST", "/api/money/give?amount=1&_x=1", "", as("usr_ann"), key("k1")).is(t, 200)
 	do(t, m, "POST", "/api/money/give?amount=1&dryRun=false", "", as("usr_ann"), key("k1")).is(t, 200)
 	do(t, m, "POST", "/api/money/give?amount=2", "", as("usr_ann"), key("k1")).is(t, 409)
 }

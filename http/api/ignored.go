@@ -5,11 +5,10 @@ import (
 	"coffer/store"
 )
 
-// HeaderIgnored is the response header that lists the unknown fields which the route has ignored in a request body. The
-// shared JSON decoding sets it, so that no route that moves money can omit it by mistake.
+// HeaderIgnored is the response header that lists the unknown fields which the route has ignored in a request.
 const HeaderIgnored = "Coffer-Ignored"
 
-// strictness reports which of the stricter rules apply to this call: strict for Options.StrictRequests, and guardsMoney
+// strictness reports which nulls this call must not have: strict for Options.StrictRequests, and guardsMoney
 // if the body has a null amount, which would take all the money. Both are false for a call that mayBeRefused exempts.
 func (c *Call) strictness(hasNullAmount bool) (strict, guardsMoney bool, err error) {
 	o := &c.mux.options

@@ -12,6 +12,13 @@ func transferWith(members string) string {
 	return goodTransfer[:len(goodTransfer)-1] + "," + members + "}"
 }
 
+// newLegacyBank is a bank whose upgrade is not finalized.
+func newLegacyBank(t *testing.T, extra ...Route) *bank {
+	b := newBank(t, extra...)
+	b.options.LegacyIgnoresUnknown = func() bool { return true }
+	return b
+}
+
 func TestUnknownMembersAreNamed(t *testing.T) {
 	type nestedRequest struct {
 		Payee struct {
@@ -19,7 +26,7 @@ func TestUnknownMembersAreNamed(t *testing.T) {
 		} `json:"payee"`
 		Metadata JSON `json:"metadata"`
 	}
-	m := newBank(t, Post("/nested", takes[nestedRequest], fine)).mux()
+	m := newLegacyBank(t, Post("/nested", takes[nestedRequest], fine)).mux()
 	row := transferWith(`"capture":false`)
 	for name, c := range map[string]struct{ path, body, want string }{
 		"none":               {"/transfer", goodTransfer, ""},
@@ -48,7 +55,7 @@ func TestTheListOfUnknownMembersIsBoundedAndBrowsersMayReadIt(t *testing.T) {
 	for i := range 5000 {
 		members = append(members, fmt.Sprintf(`"%d%s":0`, i, strings.Repeat("ü", 20)))
 	}
-	a := do(t, newBank(t).mux(), "POST", "/api/money/transfer", transferWith(strings.Join(members, ",")), as("usr_ann"), header(headerOrigin, "https://shop.example"))
+	a := do(t, newLegacyBank(t).mux(), "POST", "/api/money/transfer", transferWith(strings.Join(members, ",")), as("usr_ann"), header(headerOrigin, "https://shop.example"))
 	a.is(t, http.StatusOK)
 	if got := a.Header().Get(HeaderIgnored); len(got) > 1024 || !strings.HasPrefix(got, "0%C3%BC") || !strings.HasSuffix(got, ", ...") {
 		t.Errorf("%d bytes: %.2000s", len(got), got)
@@ -59,7 +66,7 @@ func TestTheListOfUnknownMembersIsBoundedAndBrowsersMayReadIt(t *testing.T) {
 }
 
 func TestTheSettingRefusesUnknownMembersAndIsAskedOnlyForThem(t *testing.T) {
-	b, asked := newBank(t), 0
+	b, asked := newLegacyBank(t), 0
 	b.options.StrictRequests = func() bool { asked++; return true }
 	m := b.mux()
 	post := func(path, body string) answer {

@@ -15,7 +15,7 @@ func TestLogHasNoSecrets(t *testing.T) { synctest.Test(t, testLogHasNoSecrets) }
 func testLogHasNoSecrets(t *testing.T) {
 	b := newBank(t)
 	m := b.mux()
-	do(t, m, "POST", "/api/money/transfer?dryRun=false&token=query-secret", goodTransfer, as("usr_ann"), key("key-secret"),
+	do(t, m, "POST", "/api/money/transfer?dryRun=false&_token=query-secret", goodTransfer, as("usr_ann"), key("key-secret"),
 		header("Cookie", "cookie-secret"), header("X-Api-Key", "header-secret"))
 	do(t, m, "GET", "/api/money/wallets/wal_0123456789abcdef", "", as("usr_ann"))
 	do(t, m, "GET", "/path-secret", "", header("Authorization", "Bearer token-secret"))

@@ -41,7 +41,7 @@ type Options struct {
 	// Legacy tells whether a request of release 8e3049b is remembered under an id; may be nil.
 	// The id is a hash, so it asks for it only while there are such requests.
 	Legacy func(id func() fsm.RequestID) bool
-	// StrictRequests tells that all areas refuse unknown members now, and the nulls of binding.Nulls; nil for never. It is
+	// StrictRequests tells that the routes of IgnoreUnknown refuse unknown members now, and all the nulls of binding.Nulls; nil for never. It is
 	// asked only when a body has one. It needs Retention, which is how long the log
 	// remembers idempotency keys, in microseconds.
 	StrictRequests func() bool
@@ -49,6 +49,10 @@ type Options struct {
 	// LegacyTakesNullAmounts reports whether a null that would take all the money passes without StrictRequests.
 	// If it is nil, such a null is refused.
 	LegacyTakesNullAmounts func() bool
+	// LegacyIgnoresUnknown reports whether the routes of RefuseUnknown still behave like those of IgnoreUnknown; nil for never.
+	LegacyIgnoresUnknown func() bool
+	// Ignored collects what they ignore meanwhile. It may be nil.
+	Ignored *IgnoredFields
 	// From encrypts where a user asks from; nil keeps it out of the log.
 	From func(ctx context.Context, user store.ID, address, program string) string
 	// Reason encrypts why an operator asks; nil takes it as it is.

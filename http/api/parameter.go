@@ -31,6 +31,8 @@ func (b *binder) readParameters(c *Call, v reflect.Value, f *binding.Found) *Pro
 		switch {
 		case times > 1:
 			f.Note(i, binding.Wrong(reasonOnce))
+		case times == 1 && c.isEmptyFilter(&s.Member, text):
+			f.Note(i, &Violation{Reason: ReasonEmpty, Code: CodeValidation})
 		case times == 1, s.Clamp != nil:
 			f.Note(i, s.Parse(text, binding.At(v, s.Index)))
 		}
@@ -38,24 +40,53 @@ func (b *binder) readParameters(c *Call, v reflect.Value, f *binding.Found) *Pro
 	return nil
 }
 
+// ReasonEmpty is the reason for a parameter of the query that has no value.
+const ReasonEmpty = "must not be empty"
+
+// mayBeEmpty are the parameters that choose a page or the form of a response, but no rows. Without a value they have
+// their default, such as the first page.
+var mayBeEmpty = []string{"after", "cursor", "edition", "format", "include", "limit", "order", "page", "perPage", "size"}
+
+// isEmptyFilter reports whether a parameter must be refused because it has no value. It would count as absent, so a client
+// with an unset variable would get what belongs to somebody else. The forms of the console and of other pages submit
+// their empty fields, and a required parameter has its own refusal.
+func (c *Call) isEmptyFilter(m *binding.Member, text string) bool {
+	if m.Source != binding.FromQuery || strings.TrimSpace(text) != "" {
+		return false
+	}
+	isOwn := c.relay != nil || c.area.LaxQuery || c.target.Spec.Hidden
+	return !isOwn && !m.IsRequired() && !slices.Contains(mayBeEmpty, m.Name)
+}
+
 // unknown finds a parameter that a read does not take: a filter that is written wrong
-// would show everything. What begins with _ keeps caches away and is no filter, and so does t.
+// would show everything.
 func (b *binder) unknown(query url.Values) *Violation {
 	if !b.closed {
 		return nil
 	}
-	allowed := append([]string{}, b.common...)
-	for i := range b.plan.Steps {
-		if s := &b.plan.Steps[i]; !s.Check && s.Source == binding.FromQuery {
-			allowed = append(allowed, s.Name)
-		}
+	names := b.unknownParameters(query)
+	if names == nil {
+		return nil
 	}
+	return &Violation{Field: names[0], Reason: reasonNoParameter, Fields: []Field{{Name: "allowed", Value: b.parameters()}}}
+}
+
+const reasonNoParameter = "is no parameter here"
+
+// parameters lists what the route takes from the query.
+func (b *binder) parameters() []string {
+	return append(append([]string{}, b.common...), b.plan.Names(binding.FromQuery)...)
+}
+
+// unknownParameters lists the others, sorted. What begins with _ keeps caches away and means nothing, and so does t.
+func (b *binder) unknownParameters(query url.Values) (names []string) {
+	allowed := append(b.parameters(), b.accepts...)
 	for _, name := range slices.Sorted(maps.Keys(query)) {
 		if !slices.Contains(allowed, name) && !strings.HasPrefix(name, "_") && name != "t" && (b.prefixed == "" || !strings.HasPrefix(name, b.prefixed)) {
-			return &Violation{Field: name, Reason: "is no parameter here", Fields: []Field{{Name: "allowed", Value: allowed}}}
+			names = append(names, name)
 		}
 	}
-	return nil
+	return names
 }
 
 // hasRows tells that an answer holds a list.

@@ -18,6 +18,7 @@ type Problem struct {
 	Fields     []Field       // public
 	Detail     string        // says more than the message of the code; only an envelope with a detail sends it
 	Known      []string      // the fields that would be accepted in place of an unknown one; not sent as a field
+	Hint       string        // what was probably meant by an unknown field; its reason ends with this too
 	List       string        // whose row has the field at fault, if that is one of a row
 	RetryAfter time.Duration // when trying again makes sense, else zero
 	Limit      int64         // the figure of the limit on requests that is exceeded, else zero

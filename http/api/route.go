@@ -47,6 +47,12 @@ type Spec struct {
 	Parts      []Part         // the body is multipart and streamed, see Call.Parts
 	Media      []string       // media types of the answer; JSON when empty
 	NoDryRun   bool           // a trial would tell of a credential, an address or others' money, and leave no trace
+	// Unknown says what becomes of a write with a field that the route does not know. It is refused unless this says otherwise.
+	Unknown Unknown
+	// Accepts are fields of the body or the query that the API's description names, and that the input lacks. They are not unknown.
+	Accepts []string
+	// IsRepeat is for a route whose requests carry a reference of their own, by which a retry gets the first result.
+	IsRepeat RepeatTest
 	// Shared lets a route of another surface have the same method and path. The
 	// request tells which of them it means; see Recognise.
 	Shared bool
@@ -82,9 +88,10 @@ type Route struct {
 	Spec    Spec
 	In, Out reflect.Type
 
-	run func(*Call, *binder) (out any, err error)
-	fit func(*Call, *binder) (Fit, error) // see Recognise
-	raw http.Handler
+	run    func(*Call, *binder) (out any, err error)
+	handle func(c *Call, in any) (out any, err error) // is the part of run after the binding
+	fit    func(*Call, *binder) (Fit, error)          // see Recognise
+	raw    http.Handler
 
 	unbound bool // its handler reads the request
 }
@@ -162,7 +169,7 @@ func untypedRoute(method, pattern string, spec *Spec, input, output reflect.Type
 		}
 		return out, nil
 	}
-	return Route{Method: method, Pattern: pattern, Spec: *spec, In: input, Out: output, run: run}
+	return Route{Method: method, Pattern: pattern, Spec: *spec, In: input, Out: output, run: run, handle: handle}
 }
 
 // Writes tells that the route may change something, so that it takes an idempotency key

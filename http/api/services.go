@@ -27,6 +27,8 @@ type Services struct {
 	// Faults is what this node knows to be wrong, without looking anew.
 	Faults func() Faults
 	Export Exporter // for auditors
+	// Ignored has the unknown fields that finalizing the upgrade will refuse. It may be nil.
+	Ignored *IgnoredFields
 
 	Passwords *secret.Passwords
 	Tokens    *secret.Tokens           // draws API keys and hashes them as state does

@@ -52,7 +52,7 @@ func (c *club) fit(call *Call, in credentials) (Fit, error) {
 
 // surfaceOf has routes that answer with the name of the surface.
 func surfaceOf[Register any](c *club) Surface {
-	shared := Spec{Summary: "x", Auth: Public, Shared: true}
+	shared := Spec{Summary: "x", Auth: Public, Shared: true, Unknown: IgnoreUnknown}
 	answers := func() (whose, error) { return whose{c.name}, nil }
 	return Surface{
 		Name: c.name, Tenant: c.name, Hosts: func() []string { return []string{c.name + ".example"} },

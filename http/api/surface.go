@@ -61,11 +61,13 @@ type Area struct {
 	// KeyPrefix begins the bearer keys that only this area's surface issues. The area answers a request with such a key
 	// that has no route, whatever its path. It may be empty.
 	KeyPrefix string
-	// StrictFields refuses unknown members of a body; otherwise HeaderIgnored names them.
+	// StrictFields refuses unknown members of a body in every version, also where Spec.Unknown is IgnoreUnknown.
 	StrictFields bool
 	// StrictQuery refuses unknown parameters on every route, so that a misspelt dryRun changes nothing.
-	// Otherwise only lists and reads with parameters do.
+	// Otherwise only lists, reads with parameters and the writes of RefuseUnknown do.
 	StrictQuery bool
+	// LaxQuery is for an area that only this program calls. An empty parameter counts as absent, and a write ignores unknown ones.
+	LaxQuery bool
 	// NoKeys ignores Idempotency-Key, which all other writes of known callers honour:
 	// an answer that holds a credential must not be given twice.
 	NoKeys bool

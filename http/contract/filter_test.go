@@ -45,6 +45,40 @@ func walkFilters(t *testing.T, c *apiContract) {
 	}
 }
 
+// choosesNoRows are the parameters that choose a page, or the form of a response.
+var choosesNoRows = strings.Fields("after cursor edition format include limit order page perPage size consistency dryRun vtoz_locale metadata")
+
+// walkEmptyFilters leaves each filter of each route empty. A list that took it for absent would show everything.
+func walkEmptyFilters(t *testing.T, c *apiContract) {
+	r := newRoad(t, c, startAPI(t, nil))
+	walked := 0
+	for _, e := range c.reached() {
+		for _, p := range e.described.Parameters {
+			name := p.Value.Name
+			if p.Value.In != "query" || name != "cursor" && slices.Contains(choosesNoRows, name) {
+				continue
+			}
+			walked++
+			asked, body := r.request(e)
+			query := asked.URL.Query()
+			query.Set(name, "")
+			asked.URL.RawQuery = query.Encode()
+			response, answer := r.send(asked, body)
+			if response == nil {
+				return
+			}
+			isRefused := response.StatusCode == e.refusal(api.CodeValidation).Status && strings.Contains(answer, name)
+			mustRefuse := name != "cursor" || p.Value.Schema.Value.Type.Is("integer")
+			if isRefused != mustRefuse {
+				t.Errorf("%s answers an empty %s with %d %.300s", e, name, response.StatusCode, answer)
+			}
+		}
+	}
+	if walked == 0 {
+		t.Error("no route has a filter")
+	}
+}
+
 // isList tells that a route takes something from its query, or that its document promises
 // an array.
 func (e *endpoint) isList() bool {

@@ -122,7 +122,7 @@ func walkMemberInputs(t *testing.T, c *apiContract) {
 		if !e.ofMembers() {
 			continue
 		}
-		if request, _ := r.request(e); e.route.HasBody() && len(e.route.Spec.Parts) == 0 {
+		if request, _ := r.request(e); e.route.HasBody() && len(e.route.Spec.Parts) == 0 && e.route.Spec.Unknown != api.AcceptUnknown {
 			request.Header.Set("Content-Type", "application/json")
 			r.refused(e, request, `{"misspelt":1}`, api.CodeUnknownField)
 		}

@@ -29,6 +29,8 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"filters":     walkFilters,
 		"bodies":      walkBodies,
 		"ignored":     walkIgnored,
+		"parameters":  walkParameters,
+		"empty":       walkEmptyFilters,
 		"limits":      walkLimits,
 		"frozen":      walkFrozen,
 		"closed":      walkClosed,

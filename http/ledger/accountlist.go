@@ -1,7 +1,6 @@
 package ledger
 
 import (
-	"cmp"
 	"iter"
 	"strings"
 
@@ -73,7 +72,7 @@ type accountList struct {
 
 func (a *area) accounts(c *api.Call, in accountsRequest) (out accountList, err error) {
 	tags, err := a.wantedTags(c, books.OfAccounts)
-	if err := cmp.Or(err, checkFiltersGiven(c, "under")); err != nil {
+	if err != nil {
 		return out, err
 	}
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {

@@ -149,6 +149,9 @@ type changeRequest struct {
 	annotated
 }
 
+// AcceptsUnknown lets nothing stand in the way of freezing the account.
+func (r *changeRequest) AcceptsUnknown([]string) bool { return r.Status == "frozen" }
+
 // Check parses the limits and the metadata.
 func (r *changeRequest) Check() *api.Violation { return cmp.Or(r.limited.Check(), r.annotated.Check()) }
 
@@ -201,9 +204,6 @@ func (r *accountRequest) Check() *api.Violation {
 }
 
 func (a *area) account(c *api.Call, in accountRequest) (out accountView, err error) {
-	if err := checkFiltersGiven(c, "at"); err != nil {
-		return out, err
-	}
 	reading := read
 	if in.day != 0 || in.At != "" {
 		reading = readHistory

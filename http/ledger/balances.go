@@ -64,9 +64,6 @@ func (l *sumList) add(a *ledger.Account, balance ledger.Amount) error {
 // balances adds up the accounts in a single view, unlike a report, because held amounts cannot be reconstructed
 // for an earlier moment. The view stays open only until the sum is complete or the client stops waiting.
 func balances(c *api.Call, in balancesRequest) (out sumList, err error) {
-	if err := checkFiltersGiven(c, "under"); err != nil {
-		return out, err
-	}
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
 		out.Items = []sumView{}
 		for _, a := range in.accounts(store.Ascending, v, l, nil) {

@@ -202,9 +202,6 @@ func (r *bankLinesRequest) lines(v *store.View, l book.Ledger) iter.Seq2[store.C
 }
 
 func (a *area) bankLines(c *api.Call, in bankLinesRequest) (out bankLineList, err error) {
-	if err := checkFiltersGiven(c, "bankAccount"); err != nil {
-		return out, err
-	}
 	err = readBound(c, func(v *store.View, l book.Ledger) error {
 		if err := in.checkKnown(v, l); err != nil {
 			return err

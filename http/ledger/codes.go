@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"net/http"
 	"reflect"
 	"strings"
@@ -101,6 +102,17 @@ func (e envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte 
 	return append(binding.AppendText(dst, detailOf(answer, p)), '}')
 }
 
+// hintOf continues a sentence about an unknown field with what was probably meant, and ends it. It is empty without a hint.
+func hintOf(p *api.Problem) string {
+	switch {
+	case p.Hint == "":
+		return ""
+	case strings.HasSuffix(p.Hint, "?"):
+		return "; " + p.Hint
+	}
+	return "; " + p.Hint + "."
+}
+
 func detailOf(answer api.Answer, p *api.Problem) string {
 	text := func(name string) string {
 		for _, f := range p.Fields {
@@ -114,7 +126,7 @@ func detailOf(answer api.Answer, p *api.Problem) string {
 	case p.Detail != "":
 		return p.Detail
 	case p.Code == api.CodeUnknownField && len(p.Known) > 0:
-		return text("field") + " is not a field of this object. Its fields are: " + strings.Join(p.Known, ", ")
+		return text("field") + " is not a field of this object" + cmp.Or(hintOf(p), ".") + " Its fields are: " + strings.Join(p.Known, ", ")
 	case text("field") == "amount" && text("reason") == "must be an integer":
 		return "amount must be an integer of minor units, without quotes: 10050 is 100.50 in a currency with two decimals"
 	case p.Code == "scope_missing":

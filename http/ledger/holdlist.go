@@ -1,8 +1,6 @@
 package ledger
 
 import (
-	"cmp"
-
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
@@ -41,7 +39,7 @@ type holdList struct {
 
 func (a *area) holds(c *api.Call, in holdsRequest) (out holdList, err error) {
 	tags, err := a.wantedTags(c, books.OfHolds)
-	if err := cmp.Or(err, checkFiltersGiven(c, "credit")); err != nil {
+	if err != nil {
 		return out, err
 	}
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {

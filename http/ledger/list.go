@@ -115,15 +115,3 @@ func (e eventView) size() int {
 	}
 	return 0
 }
-
-// checkFiltersGiven refuses an empty filter. It would be ignored, so a client with an unset variable would get what belongs
-// to somebody else.
-func checkFiltersGiven(c *api.Call, filters ...string) error {
-	query := c.Request().URL.Query()
-	for _, filter := range filters {
-		if query.Has(filter) && query.Get(filter) == "" {
-			return api.Invalid(filter, "must not be empty")
-		}
-	}
-	return nil
-}

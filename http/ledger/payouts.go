@@ -186,7 +186,7 @@ func (r *payoutsRequest) fits(p *book.Payout) bool {
 
 func (a *area) payouts(c *api.Call, in payoutsRequest) (out payoutList, err error) {
 	tags, err := a.wantedTags(c, books.OfHolds)
-	if err := cmp.Or(err, checkFiltersGiven(c, "debit", "reference", "bankAccount")); err != nil {
+	if err != nil {
 		return out, err
 	}
 	err = readBound(c, func(v *store.View, l book.Ledger) (err error) {

@@ -88,9 +88,6 @@ type virtualAccountRequest struct {
 }
 
 func (a *area) virtualAccount(c *api.Call, in virtualAccountRequest) (out virtualAccountView, err error) {
-	if err := checkFiltersGiven(c, "bankAccount"); err != nil {
-		return out, err
-	}
 	err = readBound(c, func(v *store.View, l book.Ledger) error {
 		account, err := find(v, l, "name", in.Name)
 		if err != nil {
@@ -104,9 +101,6 @@ func (a *area) virtualAccount(c *api.Call, in virtualAccountRequest) (out virtua
 }
 
 func (a *area) removeVirtualAccount(c *api.Call, in virtualAccountRequest) (api.Empty, error) {
-	if err := checkFiltersGiven(c, "bankAccount"); err != nil {
-		return api.Empty{}, err
-	}
 	_, err := book.RemoveVirtualAccount.Submit(c, a.Proposer, book.Numbering{Name: in.Name, BankAccount: in.BankAccount})
 	return api.Empty{}, err
 }

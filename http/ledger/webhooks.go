@@ -76,6 +76,7 @@ func (a *area) webhookRoutes() []api.Route {
 		}),
 		api.Delete("/webhooks/{id}", a.removeWebhook, api.Spec{
 			Summary: "End a webhook, and drop what waits for it", Operation: "removeWebhook", Status: http.StatusNoContent, Rejections: outbox.RemoveEndpoint.Rejects,
+			Unknown: api.AcceptUnknown,
 		}),
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"coffer/fsm/settings"
+	"coffer/http/api/spelling"
 )
 
 // Names holds every variable that the program reads, each with the other names of the same value.
@@ -76,7 +77,7 @@ func (n Names) Strays(environ []string) (found []string) {
 }
 
 func isSlip(name, known string) bool {
-	return max(len(name)-len(known), len(known)-len(name)) <= 1 && distance(name, known) <= 1
+	return max(len(name)-len(known), len(known)-len(name)) <= 1 && spelling.Distance(name, known) <= 1
 }
 
 func (n Names) unknown(name string) string {
@@ -97,30 +98,9 @@ func (n Names) Nearest(name string) (nearest string) {
 	least := min(len(name)/2, maxSlips) + 1
 	for _, known := range slices.Sorted(maps.Keys(n)) {
 		_, bare, _ := strings.Cut(known, "_")
-		if d := min(distance(name, known), distance(name, bare)+1); d < least {
+		if d := min(spelling.Distance(name, known), spelling.Distance(name, bare)+1); d < least {
 			nearest, least = known, d
 		}
 	}
 	return nearest
-}
-
-// distance counts the insertions, deletions, replacements and swaps of neighbours that turn a into b.
-func distance(a, b string) int {
-	before, last, row := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		before, last, row = last, row, before
-		row[0] = i + 1
-		for j := range len(b) {
-			row[j+1] = min(last[j+1], row[j], last[j]) + 1
-			if a[i] == b[j] {
-				row[j+1] = last[j]
-			} else if i > 0 && j > 0 && a[i] == b[j-1] && a[i-1] == b[j] {
-				row[j+1] = min(row[j+1], before[j-1]+1)
-			}
-		}
-	}
-	return row[len(b)]
 }

@@ -30,7 +30,7 @@ func (a *Area) accountRoutes() []api.Route {
 		api.Delete("/account", a.deleteAccount, api.Spec{
 			Summary:     "Delete the own account",
 			Description: "What identifies the user is removed, history stays. Wallets with money are frozen.",
-			Auth:        api.Bearer, Rate: api.RateStrict, NoDryRun: true, Rejections: identity.DeleteAccount.Rejects,
+			Auth:        api.Bearer, Rate: api.RateStrict, NoDryRun: true, Rejections: identity.DeleteAccount.Rejects, Unknown: api.AcceptUnknown,
 		}),
 	}
 }

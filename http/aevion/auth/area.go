@@ -30,7 +30,7 @@ func New(s api.Services, tokens *auth.Tokens) api.Area {
 	routes = append(routes, a.sessionRoutes()...)
 	routes = append(routes, healthRoutes()...)
 	return api.Area{
-		Name: "auth", Prefix: "/api/auth", Tag: "Auth", Codes: codes, Routes: routes, NoKeys: true,
+		Name: "auth", Prefix: "/api/auth", Tag: "Auth", Codes: codes, Routes: api.IgnoringUnknown(routes), NoKeys: true,
 		Rejections: fsm.Rejections{identity.ErrAuthRequired},
 	}
 }

@@ -16,12 +16,12 @@ func (a *Area) sessionRoutes() []api.Route {
 		api.Get("/sessions", a.sessions, api.Spec{Summary: "Own sessions, newest first", Auth: api.Bearer}),
 		api.Delete("/sessions/{id}", a.revoke, api.Spec{
 			Summary: "Revoke one own session", Auth: api.Bearer,
-			Rejections: identity.RevokeSession.Rejects, NotFound: identity.ErrNoSession,
+			Rejections: identity.RevokeSession.Rejects, NotFound: identity.ErrNoSession, Unknown: api.AcceptUnknown,
 		}),
 		// The session that asks is open, so there is nothing else to refuse.
-		api.Post("/logout", a.logout, api.Spec{Summary: "Revoke the current session", Auth: api.Bearer}),
+		api.Post("/logout", a.logout, api.Spec{Summary: "Revoke the current session", Auth: api.Bearer, Unknown: api.AcceptUnknown}),
 		api.Post("/logout-all", a.logoutAll, api.Spec{
-			Summary: "Revoke all other sessions", Auth: api.Bearer, Rejections: identity.RevokeOthers.Rejects,
+			Summary: "Revoke all other sessions", Auth: api.Bearer, Rejections: identity.RevokeOthers.Rejects, Unknown: api.AcceptUnknown,
 		}),
 		api.Get("/whoami-strict", a.whoami, api.Spec{Summary: "Server-confirmed session check", Auth: api.Bearer}),
 		api.Get("/me/audit", a.audit, api.Spec{Summary: "Own security audit trail", Auth: api.Bearer}),

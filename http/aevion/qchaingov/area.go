@@ -37,7 +37,7 @@ func New(s api.Services) api.Area {
 		Events: describedEvents,
 		Name:   name, Prefix: "/api/qchaingov", Tag: "QChainGov", Codes: codes, Tellers: a.tellers(),
 		Rejections: fsm.Rejections{identity.ErrAuthRequired},
-		Routes:     slices.Concat(a.proposalRoutes(), a.voteRoutes(), a.decisionRoutes(), a.statsRoutes()),
+		Routes:     api.IgnoringUnknown(slices.Concat(a.proposalRoutes(), a.voteRoutes(), a.decisionRoutes(), a.statsRoutes())),
 	}
 }
 

@@ -18,6 +18,7 @@ func (a *Area) campaignRoutes() []api.Route {
 		api.Post("/campaigns", a.start, api.Spec{
 			Summary: "Ask for a campaign", Description: "Until it is approved only you and administrators see it.",
 			Auth: api.Bearer, Status: http.StatusCreated, Rejections: donation.StartCampaign.Rejects, Codes: []string{"invalid_category"},
+			Unknown: api.IgnoreUnknown,
 		}),
 		api.Get("/campaigns", a.campaigns, api.Spec{
 			Summary:     "Campaigns, pinned ones first, then the newest",

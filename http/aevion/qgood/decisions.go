@@ -12,15 +12,15 @@ func (a *Area) decisionRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/campaigns/{id}/approve", a.approve, api.Spec{
 			Summary: "Show a campaign to everybody", Auth: api.Bearer, Roles: administrators, Rate: api.RateStrict,
-			Rejections: donation.ApproveCampaign.Rejects, NotFound: donation.ErrNoPending,
+			Rejections: donation.ApproveCampaign.Rejects, NotFound: donation.ErrNoPending, Unknown: api.IgnoreUnknown,
 		}),
 		api.Post("/campaigns/{id}/reject", a.reject, api.Spec{
 			Summary: "Refuse a campaign that waits", Auth: api.Bearer, Roles: administrators, Rate: api.RateStrict,
-			Rejections: donation.RejectCampaign.Rejects, NotFound: donation.ErrNoPending,
+			Rejections: donation.RejectCampaign.Rejects, NotFound: donation.ErrNoPending, Unknown: api.IgnoreUnknown,
 		}),
 		api.Post("/campaigns/{id}/close", a.close, api.Spec{
 			Summary: "End the donations to a campaign", Description: "For its organizer, and for administrators.", Auth: api.Bearer, Rate: api.RateStrict,
-			Rejections: donation.CloseCampaign.Rejects, NotFound: donation.ErrNoCampaign,
+			Rejections: donation.CloseCampaign.Rejects, NotFound: donation.ErrNoCampaign, Unknown: api.IgnoreUnknown,
 		}),
 		api.Post("/campaigns/{id}/disburse", a.disburse, api.Spec{
 			Summary: "Pay money of a campaign to its organizer's primary wallet", Auth: api.Bearer, Roles: administrators, FourEyes: "campaign_disbursed",

@@ -19,6 +19,7 @@ func (a *Area) donationRoutes() []api.Route {
 			Summary:     "Give to a campaign, without fee",
 			Description: "The donation is anonymous unless anonymous is false. A pool may add to it, unless it is the organizer's own.",
 			Auth:        api.Bearer, Rate: api.RateMoney, Status: http.StatusCreated, Repeats: true, Rejections: donation.Donate.Rejects, NotFound: donation.ErrNoCampaign,
+			IsRepeat: api.RepeatIf(repeatsDonation),
 		}),
 		api.Get("/campaigns/{id}/donations", a.donations, wire.Private(api.Spec{
 			Summary: "Donations to a campaign, newest first", Auth: api.BearerOptional,
@@ -185,4 +186,9 @@ func (a *Area) donations(c *api.Call, in donationsRequest) (out donationsRespons
 		return nil
 	})
 	return out, err
+}
+
+// repeatsDonation reports whether the paymentRef has led to an earlier donation.
+func repeatsDonation(_ *store.View, _ string, out donateResponse) bool {
+	return out.Idempotent
 }

@@ -21,7 +21,7 @@ func (a *Area) poolRoutes() []api.Route {
 		api.Get("/matching-pools", a.pools, api.Spec{Summary: "Matching pools, newest first", Auth: api.Public, Codes: []string{api.CodeInvalidCursor}}),
 		api.Post("/matching-pools/{id}/pause", a.pausePool, api.Spec{
 			Summary: "Stop a pool", Auth: api.Bearer, Roles: administrators, Rate: api.RateStrict,
-			Rejections: donation.PausePool.Rejects, NotFound: donation.ErrNoActivePool,
+			Rejections: donation.PausePool.Rejects, NotFound: donation.ErrNoActivePool, Unknown: api.AcceptUnknown,
 		}),
 		api.Post("/matching-pools/{id}/resume", a.resumePool, api.Spec{
 			Summary: "Let a paused pool go on", Auth: api.Bearer, Roles: administrators, Rate: api.RateStrict,

@@ -23,6 +23,7 @@ func (a *Area) chargeRoutes() []api.Route {
 			Auth:        api.Bearer, Rate: api.RateMoney, Status: http.StatusCreated, Repeats: true, NoDryRun: true,
 			Rejections: fsm.Rejections{identity.ErrAuthRequired, mask.ErrNoCard, mask.ErrNotOwner, wallet.ErrRefConflict, mask.ErrRevoked, mask.ErrExpired,
 				mask.ErrCurrency, mask.ErrMerchant, mask.ErrCategory, mask.ErrAboveLimit, mask.ErrRisk, mask.ErrNoFunds},
+			IsRepeat: api.RepeatIf(repeatsCharge),
 		}),
 		api.Get("/charges", a.charges, api.Spec{
 			Summary: "Charges of own masks, or those that the caller has made, newest first", Auth: api.Bearer,
@@ -166,4 +167,9 @@ func (a *Area) refund(c *api.Call, in refundRequest) (refundResponse, error) {
 	return refundResponse{
 		OK: true, ChargeID: in.ID, RefundedCents: done.Amount, RemainingCents: done.Left, TransactionID: wire.Given(done.Transaction), LedgerEntryID: done.Entry,
 	}, wire.Money(err)
+}
+
+// repeatsCharge reports whether the paymentRef has led to an earlier charge.
+func repeatsCharge(_ *store.View, _ string, out chargeResponse) bool {
+	return out.Idempotent
 }

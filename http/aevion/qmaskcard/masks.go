@@ -28,6 +28,7 @@ func (a *Area) maskRoutes() []api.Route {
 		}),
 		api.Post("/masks/{id}/revoke", a.revoke, api.Spec{
 			Summary: "End a mask for good", Auth: api.Bearer, Rate: api.RateStrict, Rejections: mask.RevokeCard.Rejects, NotFound: mask.ErrNotOpen,
+			Unknown: api.AcceptUnknown,
 		}),
 	}
 }

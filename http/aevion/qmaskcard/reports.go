@@ -19,13 +19,14 @@ func (a *Area) reportRoutes() []api.Route {
 			Auth: api.Bearer, NotFound: mask.ErrNoCharge,
 			Rejections: fsm.Rejections{identity.ErrAuthRequired, mask.ErrNoCharge, mask.ErrTooOld, mask.ErrTooManyReports},
 			Words:      api.Codes{mask.ErrNoCharge.Code: {Status: http.StatusNotFound, Message: "None of your masks (virtual cards) has a charge with this id."}},
+			Unknown:    api.AcceptUnknown,
 		}),
 		api.Post("/charges/{id}/report/dismiss", a.dismissReport, api.Spec{
 			Summary: "Dismiss a report of fraud",
 			Description: "The charge then counts as a good one again, for its merchant and for training. " +
 				"Nobody can dismiss a report about a charge of their own.",
 			Auth: api.Bearer, Roles: []string{identity.MoneyAdmin},
-			Rejections: mask.DismissReport.Rejects, NotFound: mask.ErrNoReport,
+			Rejections: mask.DismissReport.Rejects, NotFound: mask.ErrNoReport, Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

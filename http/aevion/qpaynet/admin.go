@@ -18,11 +18,11 @@ func (a *Area) adminRoutes() []api.Route {
 		}),
 		api.Post("/admin/wallets/{id}/freeze", a.freeze, api.Spec{
 			Summary: "Freeze a wallet", Auth: api.Bearer, Roles: administrators,
-			Rejections: wallet.FreezeWallet.Rejects, NotFound: wallet.ErrNotActive,
+			Rejections: wallet.FreezeWallet.Rejects, NotFound: wallet.ErrNotActive, Unknown: api.AcceptUnknown,
 		}),
 		api.Post("/admin/wallets/{id}/unfreeze", a.unfreeze, api.Spec{
 			Summary: "Unfreeze a wallet", Auth: api.Bearer, Roles: administrators,
-			Rejections: wallet.UnfreezeWallet.Rejects, NotFound: wallet.ErrNotFrozen,
+			Rejections: wallet.UnfreezeWallet.Rejects, NotFound: wallet.ErrNotFrozen, Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

@@ -41,7 +41,7 @@ func (a *Area) approvalRoutes(others []api.Route) []api.Route {
 		}),
 		api.Post("/admin/approvals/{id}/reject", a.rejectWish, api.Spec{
 			Summary: "Refuse what somebody else has asked for", Auth: api.Bearer, Roles: deciders,
-			Rejections: approval.RejectWish.Rejects, NotFound: approval.ErrNotFound,
+			Rejections: approval.RejectWish.Rejects, NotFound: approval.ErrNotFound, Unknown: api.AcceptUnknown,
 		}),
 	}
 }

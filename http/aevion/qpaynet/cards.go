@@ -18,7 +18,7 @@ func (a *Area) cardRoutes() []api.Route {
 				"Events of any API version count if Coffer can read their objects. A correctly signed event that it cannot read gets 400 " +
 				"signature_verification_failed, and the node logs the cause as: an event of stripe is not booked. An event with a fraction of ISK or UGX books nothing. " +
 				"With the event refund.updated or charge.refund.updated, a cancelled refund is noticed at once.",
-			Codes: []string{codeNoSecret, codeUnsigned, codeSignature},
+			Codes: []string{codeNoSecret, codeUnsigned, codeSignature}, Unknown: api.AcceptUnknown,
 		}),
 	}
 }

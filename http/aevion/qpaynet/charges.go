@@ -17,7 +17,7 @@ func (a *Area) chargeRoutes() []api.Route {
 			Description: "The wallet must let the merchant: see merchantCharges. There is no dry run: it would tell the customer's balance, and the customer nothing.",
 			Auth:        byKey, Scope: wallet.ScopeCharge, Rate: api.RateMoney, Codes: wire.SignatureCodes, NoDryRun: true,
 			Reads:      wire.SignatureHeaders,
-			Rejections: wallet.ChargeCustomer.Rejects.And(identity.ErrInvalidKey),
+			Rejections: wallet.ChargeCustomer.Rejects.And(identity.ErrInvalidKey), IsRepeat: api.RepeatIf(repeatsCharge),
 		}),
 		api.Get("/merchant/charges", a.charges, api.Spec{
 			Summary:     "Charges of the key's wallet, newest first",
@@ -177,4 +177,9 @@ func (a *Area) refundCharge(c *api.Call, in chargeRefundRequest) (chargeRefundRe
 		RefundedSum:  wire.RefundedSum(wire.In(done.Currency, done.Amount)),
 		RemainingSum: wire.RemainingSum(wire.In(done.Currency, done.Left)),
 	}, wire.Money(err)
+}
+
+// repeatsCharge reports whether the paymentRef has led to an earlier charge.
+func repeatsCharge(_ *store.View, _ string, out chargeResponse) bool {
+	return out.Idempotent
 }

@@ -18,18 +18,18 @@ func (a *Area) kycRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/kyc/submit", a.submitKYC, api.Spec{
 			Summary: "Submit KYC data", Auth: api.Bearer, Rejections: fsm.Rejections{identity.ErrAuthRequired, identity.ErrPending},
-			Codes: []string{"full_name_required", "iin_must_be_12_digits"},
+			Codes: []string{"full_name_required", "iin_must_be_12_digits"}, Unknown: api.IgnoreUnknown,
 		}),
 		api.Get("/kyc/status", a.kycStatus, api.Spec{Summary: "Own KYC state and limits", Auth: api.Bearer}),
 		api.Get("/admin/kyc", a.submissions, api.Spec{Summary: "List KYC submissions", Auth: api.Bearer, Roles: administrators}),
 		api.Post("/admin/kyc/{ownerId}/verify", a.verifyKYC, api.Spec{
 			Summary: "Verify KYC", Auth: api.Bearer, Roles: administrators,
-			Rejections: kyc.DecideSubmission.Rejects, NotFound: kyc.ErrNotPending,
+			Rejections: kyc.DecideSubmission.Rejects, NotFound: kyc.ErrNotPending, Unknown: api.IgnoreUnknown,
 		}),
 		api.Post("/admin/kyc/{ownerId}/reject", a.rejectKYC, api.Spec{
 			Summary: "Reject KYC", Auth: api.Bearer, Roles: administrators, Description: "Without submittedAt it also withdraws a verified identity, and the limits of unverified customers hold again.",
 			Rejections: fsm.Rejections{identity.ErrForbidden, kyc.ErrNotPending, identity.ErrSecondPerson},
-			NotFound:   kyc.ErrNotPending, Codes: []string{"reason_required"},
+			NotFound:   kyc.ErrNotPending, Codes: []string{"reason_required"}, Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

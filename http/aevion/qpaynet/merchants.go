@@ -24,7 +24,7 @@ func (a *Area) merchantRoutes() []api.Route {
 		api.Get("/merchant/keys", a.merchantKeys, api.Spec{Summary: "List own merchant keys", Auth: api.Bearer}),
 		api.Delete("/merchant/keys/{id}", a.revokeMerchantKey, api.Spec{
 			Summary: "Revoke a merchant key", Auth: api.Bearer,
-			Rejections: fsm.Rejections{identity.ErrNoKey}, NotFound: identity.ErrNoKey,
+			Rejections: fsm.Rejections{identity.ErrNoKey}, NotFound: identity.ErrNoKey, Unknown: api.AcceptUnknown,
 		}),
 	}
 }

@@ -22,11 +22,13 @@ func (a *Area) notificationRoutes() []api.Route {
 		api.Get("/notifications/unread-count", a.unreadCount, api.Spec{Summary: "Count unread notifications", Auth: api.Bearer}),
 		api.Post("/notifications/{id}/read", a.readNotification, api.Spec{
 			Summary: "Mark a notification as read", Auth: api.Bearer, Rejections: outbox.ReadNotice.Rejects, NotFound: outbox.ErrRead,
+			Unknown: api.IgnoreUnknown,
 		}),
-		api.Post("/notifications/read-all", a.readNotifications, api.Spec{Summary: "Mark all notifications as read", Auth: api.Bearer}),
+		api.Post("/notifications/read-all", a.readNotifications, api.Spec{Summary: "Mark all notifications as read", Auth: api.Bearer, Unknown: api.IgnoreUnknown}),
 		api.Get("/notifications/preferences", a.preferences, api.Spec{Summary: "How the caller hears of things", Auth: api.Bearer}),
 		api.Patch("/notifications/preferences", a.prefer, api.Spec{
 			Summary: "Choose how to hear of things", Description: "A muted kind makes neither a notification nor a mail.", Auth: api.Bearer,
+			Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

@@ -15,12 +15,12 @@ func (a *Area) paymentRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/deposit", a.deposit, api.Spec{
 			Summary: "Direct top-up (sandbox rail)", Auth: api.Bearer, Rate: api.RateMoney,
-			Rejections: wallet.DepositFunds.Rejects,
+			Rejections: wallet.DepositFunds.Rejects, IsRepeat: api.RepeatIf(repeatsDeposit),
 		}),
 		api.Post("/withdraw", a.withdraw, api.Spec{
 			Summary: "Withdraw off the platform, 0.1% fee", Auth: api.Bearer, Rate: api.RateMoney,
 			Description: "Settles at once on the sandbox. On a real rail it is a payout under another path.",
-			Rejections:  wallet.WithdrawFunds.Rejects.And(payment.RequestPayout.Rejects...),
+			Rejections:  wallet.WithdrawFunds.Rejects.And(payment.RequestPayout.Rejects...), IsRepeat: api.RepeatIf(repeatsWithdrawal),
 		}),
 	}
 }
@@ -121,4 +121,14 @@ func withdrawn(done wallet.Moved) withdrawResponse {
 	out := withdrawResponse{paymentResponse: paid(done)}
 	out.FeeSum = wire.FeeSum(wire.In(done.Currency, done.Fee))
 	return out
+}
+
+// repeatsDeposit reports whether the paymentRef has led to an earlier deposit.
+func repeatsDeposit(_ *store.View, _ string, out paymentResponse) bool {
+	return out.Idempotent
+}
+
+// repeatsWithdrawal reports whether the paymentRef has led to an earlier withdrawal.
+func repeatsWithdrawal(_ *store.View, _ string, out withdrawResponse) bool {
+	return out.Idempotent
 }

@@ -18,10 +18,11 @@ func (a *Area) peopleRoutes() []api.Route {
 		}),
 		api.Post("/admin/users/{id}/suspend", a.suspendUser, api.Spec{
 			Summary: "Suspend a user", Description: "Ends all sessions; no sign-in, no money in or out, no key.", Auth: api.Bearer, Roles: administrators,
-			Rejections: identity.JudgeUser.Rejects, NotFound: identity.ErrNoUser,
+			Rejections: identity.JudgeUser.Rejects, NotFound: identity.ErrNoUser, Unknown: api.AcceptUnknown,
 		}),
 		api.Post("/admin/users/{id}/restore", a.restoreUser, api.Spec{
 			Summary: "End a suspension", Auth: api.Bearer, Roles: administrators, Rejections: identity.JudgeUser.Rejects, NotFound: identity.ErrNoUser,
+			Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

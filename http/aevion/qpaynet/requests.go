@@ -36,6 +36,7 @@ func (a *Area) requestRoutes() []api.Route {
 		}),
 		api.Delete("/requests/{id}", a.cancelRequest, api.Spec{
 			Summary: "Cancel a pending payment request", Auth: api.Bearer, Rejections: wallet.CancelRequest.Rejects, NotFound: wallet.ErrNoPending,
+			Unknown: api.AcceptUnknown,
 		}),
 	}
 }

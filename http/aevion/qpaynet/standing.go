@@ -11,7 +11,7 @@ func (a *Area) standingRoute() api.Route {
 	return api.Post("/wallets/{id}/bank-reference", a.standingReference, api.Spec{
 		Summary:     "The standing reference of an own wallet for bank transfers",
 		Description: "Always the same. It works for any number of transfers of any amount. Money above the daily cap waits for staff.",
-		Auth:        api.Bearer, Rejections: payment.GiveReference.Rejects, NotFound: wallet.ErrNotFound,
+		Auth:        api.Bearer, Rejections: payment.GiveReference.Rejects, NotFound: wallet.ErrNotFound, Unknown: api.IgnoreUnknown,
 	})
 }
 

@@ -16,13 +16,13 @@ func (a *Area) transferRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/transfer", a.transfer, api.Spec{
 			Summary: "Move money between two wallets, 0.1% fee", Auth: api.Bearer, Rate: api.RateMoney,
-			Rejections: wallet.TransferFunds.Rejects,
+			Rejections: wallet.TransferFunds.Rejects, IsRepeat: api.RepeatIf(repeatsTransfer),
 		}),
 		api.Post("/transfers/batch", a.transferBatch, api.Spec{
 			Summary:     "Up to 8,190 transfers in one request",
 			Description: "Each row has its own verdict and sees the rows before it; with atomic the first refused row refuses all, as the tenth unknown e-mail address always does.",
 			Auth:        api.Bearer, Rate: api.RateMoney, BodyLimit: 2 << 20,
-			Rejections: wallet.TransferMany.Rejects,
+			Rejections: wallet.TransferMany.Rejects, IsRepeat: api.RepeatIf(repeatsBatch),
 		}),
 	}
 }
@@ -217,4 +217,18 @@ func (a *Area) transferBatch(c *api.Call, in batchRequest) (batchResponse, error
 		out.Results[i].FeeSum = wire.FeeSum(wire.In(cmp.Or(row.Currency, wire.KZT), row.Fee))
 	}
 	return out, nil
+}
+
+// repeatsTransfer reports whether the paymentRef has led to an earlier transfer.
+func repeatsTransfer(_ *store.View, _ string, out transferResponse) bool {
+	return out.Idempotent
+}
+
+// repeatsBatch reports whether some rows succeed, and each of them by an earlier transfer with its paymentRef.
+func repeatsBatch(v *store.View, _ string, out batchResponse) bool {
+	isNew := func(row verdictView) bool {
+		_, found := ledger.Find(v, row.TransactionID)
+		return row.Error == "" && !found
+	}
+	return out.Succeeded > 0 && !slices.ContainsFunc(out.Results, isNew)
 }

@@ -19,7 +19,7 @@ func (a *Area) walletRoutes() []api.Route {
 			Summary:     "Create a wallet",
 			Description: "Without a name it is the primary wallet of its currency, of which there is one.",
 			Auth:        api.Bearer, Status: http.StatusCreated, Rejections: wallet.OpenWallet.Rejects,
-			Codes: []string{"metadata_too_large"},
+			Codes: []string{"metadata_too_large"}, Unknown: api.IgnoreUnknown,
 		}),
 		api.Get("/wallets", a.wallets, api.Spec{Summary: "List own wallets with balances", Auth: api.Bearer}),
 		api.Get("/wallets/{id}", a.wallet, api.Spec{
@@ -37,7 +37,7 @@ func (a *Area) walletRoutes() []api.Route {
 		}),
 		api.Post("/wallets/{id}/close", a.closeWallet, api.Spec{
 			Summary: "Close an empty wallet for good", Auth: api.Bearer,
-			Rejections: wallet.CloseWallet.Rejects, NotFound: wallet.ErrNotFound,
+			Rejections: wallet.CloseWallet.Rejects, NotFound: wallet.ErrNotFound, Unknown: api.IgnoreUnknown,
 		}),
 	}
 }
@@ -172,6 +172,9 @@ type updateRequest struct {
 	MerchantCharges  wallet.Policy     `json:"merchantCharges,omitempty" validate:"omitempty,oneof=allow listed deny"`
 	AllowedMerchants []allowedMerchant `json:"allowedMerchants,omitempty" validate:"max=50,unique=WalletID" doc:"Who may charge it while merchantCharges is listed; replaces the list"`
 }
+
+// AcceptsUnknown lets nothing stand in the way of shutting all merchants out.
+func (r *updateRequest) AcceptsUnknown([]string) bool { return r.MerchantCharges == wallet.Deny }
 
 // Check wants something to change.
 func (r *updateRequest) Check() *api.Violation {

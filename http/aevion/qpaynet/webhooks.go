@@ -36,9 +36,10 @@ func (a *Area) webhookRoutes() []api.Route {
 		}),
 		api.Delete("/webhook-subs/{id}", a.revokeSubscription, api.Spec{
 			Summary: "End a subscription", Auth: api.Bearer, Rejections: outbox.RevokeSubscription.Rejects, NotFound: gone,
+			Unknown: api.AcceptUnknown,
 		}),
 		api.Post("/webhook-subs/{id}/test", a.testSubscription, api.Spec{
-			Summary: "Send a test event", Auth: api.Bearer, Rejections: outbox.SendTest.Rejects, NotFound: gone,
+			Summary: "Send a test event", Auth: api.Bearer, Rejections: outbox.SendTest.Rejects, NotFound: gone, Unknown: api.IgnoreUnknown,
 		}),
 		api.Get("/webhook-subs/{id}/deliveries", a.deliveries, api.Spec{
 			Summary: "Deliveries to a subscription, newest first", Auth: api.Bearer, Rejections: fsm.Rejections{gone}, NotFound: gone,
@@ -46,13 +47,14 @@ func (a *Area) webhookRoutes() []api.Route {
 		}),
 		api.Post("/webhook-subs/{id}/deliveries/{deliveryId}/retry", a.retry, api.Spec{
 			Summary: "Send a delivery again now", Auth: api.Bearer, Rejections: fsm.Rejections{outbox.ErrNoDelivery}, NotFound: outbox.ErrNoDelivery,
+			Unknown: api.IgnoreUnknown,
 		}),
 		api.Get("/admin/webhook-deliveries", a.allDeliveries, api.Spec{
 			Summary: "Deliveries to everybody, newest first", Auth: api.Bearer, Roles: administrators,
 		}),
 		api.Post("/admin/webhook-deliveries/{id}/retry", a.retryAny, api.Spec{
 			Summary: "Send a delivery again now", Auth: api.Bearer, Roles: administrators,
-			Rejections: outbox.ResendDelivery.Rejects, NotFound: outbox.ErrNoDelivery,
+			Rejections: outbox.ResendDelivery.Rejects, NotFound: outbox.ErrNoDelivery, Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

@@ -121,6 +121,7 @@ func (a *Area) appendRoute() api.Route {
 			"That key is ZTIDE_SERVICE_KEY, sent in the header X-Ztide-Service-Key. The entry records an event of your own service in the hash chain, and moves no money.",
 		Rejections: ledger.AppendExternal.Rejects,
 		Codes:      []string{"module_reserved", "invalid_module", "invalid_kind", "invalid_currency", "meta_too_large"},
+		Unknown:    api.IgnoreUnknown,
 	})
 }
 

@@ -19,12 +19,12 @@ func (a *Area) eventRoutes() []api.Route {
 		api.Post("/events", a.ingest, api.Spec{
 			Summary: "Ingest a reputation event", Auth: api.Require(ServiceKey, "bearerAuth"), Roles: []string{identity.ZTideAdmin},
 			Status: http.StatusCreated, Rejections: reputation.IngestEvent.Rejects,
-			Codes: []string{"invalid_source_module", "invalid_kind", "meta_too_large"},
+			Codes: []string{"invalid_source_module", "invalid_kind", "meta_too_large"}, Unknown: api.IgnoreUnknown,
 		}),
 		api.Get("/me", a.me, api.Spec{Summary: "Own score, rank and the last 50 events", Auth: api.Bearer}),
 		api.Post("/me/login-streak", a.claim, api.Spec{
 			Summary: "Claim the daily login point", Auth: api.Bearer, Status: http.StatusCreated,
-			Rejections: reputation.ClaimStreak.Rejects,
+			Rejections: reputation.ClaimStreak.Rejects, Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json/jsontext"
 	"encoding/json/v2"
 	"reflect"
+	"slices"
 )
 
 // Reading is one body on its way into a request. The JSON library refuses what
@@ -16,8 +17,10 @@ type Reading struct {
 	Into   reflect.Value
 	Text   string // the body, whose memory strings share
 	Strict bool   // refuse unknown members
-	Nulls  Nulls
-	Found  Found
+	// Accepts are members of the outermost object that are skipped, and do not count as unknown.
+	Accepts []string
+	Nulls   Nulls
+	Found   Found
 
 	Ignored Ignored // unknown members, unless they are refused
 }
@@ -66,9 +69,11 @@ func (r *Reading) object(p *Plan, v reflect.Value, f *Found) error {
 		if !known {
 			plain, _ := jsontext.AppendUnquote(nil, name) // the name is valid
 			if i, known = p.byName[string(plain)]; !known {
-				if r.Strict {
-					f.Note(-1, &Violation{Field: string(plain), Reason: "is not known", Code: UnknownField, Known: p.bodyNames()})
-				} else {
+				switch {
+				case r.StackDepth() == 1 && slices.Contains(r.Accepts, string(plain)):
+				case r.Strict:
+					f.Note(-1, &Violation{Field: string(plain), Reason: ReasonUnknown, Code: UnknownField, Known: p.Names(FromBody)})
+				default:
 					r.ignore()
 				}
 				if err := r.SkipValue(); err != nil {

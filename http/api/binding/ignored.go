@@ -37,13 +37,20 @@ func (r *Reading) ignore() {
 			path += "." + escapeName(name)
 		}
 	}
-	switch path = path[1:]; {
-	case slices.Contains(r.Ignored, path):
-	case len(r.Ignored.String())+len(path)+len(", , "+elided) > maxIgnored:
-		r.Ignored = append(r.Ignored, elided)
-	default:
-		r.Ignored = append(r.Ignored, path)
+	r.Ignored = r.Ignored.with(path[1:])
+}
+
+// WithParameter adds an unknown parameter of the query, as in ?amount.
+func (i Ignored) WithParameter(name string) Ignored { return i.with("?" + escapeName(name)) }
+
+func (i Ignored) with(path string) Ignored {
+	switch {
+	case slices.Contains(i, path), len(i) > 0 && i[len(i)-1] == elided:
+		return i
+	case len(i.String())+len(path)+len(", , "+elided) > maxIgnored:
+		return append(i, elided)
 	}
+	return append(i, path)
 }
 
 // escapeName leaves nothing in a name that has a meaning in a header or in a path of members.

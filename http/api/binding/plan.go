@@ -3,7 +3,6 @@ package binding
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -221,8 +220,15 @@ func (p *Plan) Codes(known map[string]bool) {
 	}
 }
 
-// bodyNames lists the fields of the body in the order of their declaration.
-func (p *Plan) bodyNames() []string {
-	inOrder := func(a, b string) int { return p.byName[a] - p.byName[b] }
-	return slices.SortedFunc(maps.Keys(p.byName), inOrder)
+// Names lists the members that come from one part of a request, in the order of their declaration.
+func (p *Plan) Names(from source) (names []string) {
+	for i := range p.Steps {
+		if s := &p.Steps[i]; !s.Check && s.Source == from {
+			names = append(names, s.Name)
+		}
+	}
+	return names
 }
+
+// IsRequired reports whether the rules of the member refuse an absent or empty value.
+func (m *Member) IsRequired() bool { return slices.Contains(strings.Split(m.rules, ","), "required") }

@@ -41,6 +41,9 @@ func (v *Violation) atRow(index int) *Violation {
 	return v
 }
 
+// ReasonUnknown is the reason of a violation with the code UnknownField.
+const ReasonUnknown = "is not known"
+
 // The codes of the violations that are not the usual failed validation.
 const (
 	InvalidCursor = "invalid_cursor"

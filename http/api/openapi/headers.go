@@ -34,7 +34,8 @@ var (
 		"Coffer-Consistency": header("How fresh the answer is. A write has it only if it has read first.", map[string]any{"type": "string"}),
 		"Coffer-Dry-Run":     header("There after dryRun=true: nothing has changed.", isTrue),
 		api.HeaderIgnored: header("The members of the body that the operation does not know, and that had no effect: percent-encoded, with commas, "+
-			"such as `capture, transfers[].capture`. With the setting COFFER_STRICT_REQUESTS they are refused.", map[string]any{"type": "string"}),
+			"such as `capture, transfers[].capture`. "+
+			"An operation that moves money, or that makes or limits a credential or a card, refuses them instead.", map[string]any{"type": "string"}),
 		"Coffer-Index": header("The entry of the log that the answer reflects, as epoch:index. Send it as Coffer-Min-Index to see no less on another node.",
 			map[string]any{"type": "string", "pattern": indexPattern}),
 		"Idempotent-Replayed": header("There when the answer is that of an earlier request with the same Idempotency-Key.", isTrue),
@@ -109,7 +110,7 @@ func (d *document) addAnswered(response *openapi31.Response, area *api.Area, rou
 	if route.Writes() && !route.Spec.NoDryRun {
 		names = append(names, "Coffer-Dry-Run")
 	}
-	if route.ReadsJSON() && !area.StrictFields {
+	if route.ReadsJSON() && area.MayIgnore(route) {
 		names = append(names, api.HeaderIgnored)
 	}
 	if area.Idempotent(route) {

@@ -15,7 +15,7 @@ func (a *area) loginRoutes() []api.Route {
 			Summary: "Exchange e-mail and password for a token", Auth: api.Public, Shared: true, NoDryRun: true,
 			Rejections: fsm.Rejections{identity.ErrBadCredentials, identity.ErrCodeRequired, identity.ErrUnverified, identity.ErrSuspended},
 		}), a.recognise),
-		api.Post("/sign-out", a.signOut, api.Spec{Summary: "End the session of a person's token", Auth: wire.Bearer}),
+		api.Post("/sign-out", a.signOut, api.Spec{Summary: "End the session of a person's token", Auth: wire.Bearer, Unknown: api.AcceptUnknown}),
 	}
 }
 

@@ -21,7 +21,7 @@ func (a *area) accessRoutes() []api.Route {
 			Summary: "Give a person a role, or make a key", Description: grantDescription, Rejections: access.GrantAccess.Rejects, NotFound: access.ErrNoCustomer,
 		}),
 		api.Get("/{id}/access", a.grants, spec("People and keys of a customer", access.Refusals)),
-		api.Delete("/{id}/access/{accessId}", a.revoke, spec("Take a role, or end a key", access.RevokeAccess.Rejects)),
+		api.Delete("/{id}/access/{accessId}", a.revoke, spec("Take a role, or end a key", access.RevokeAccess.Rejects).With(api.AcceptUnknown)),
 	}
 }
 

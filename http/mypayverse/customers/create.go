@@ -20,7 +20,7 @@ import (
 func (a *area) createRoutes() []api.Route {
 	return []api.Route{api.Post("/create", a.create, api.Spec{
 		Summary: "Open a customer with a hot wallet", Description: "For administrators. It never waits for the chain.\n\n" + rpcDescription,
-		Rejections: treasury.Create.Rejects.And(wire.ErrNotAccepted),
+		Rejections: treasury.Create.Rejects.And(wire.ErrNotAccepted), Accepts: []string{"adminPvtKey"},
 	})}
 }
 

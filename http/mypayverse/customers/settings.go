@@ -42,6 +42,9 @@ type settingsRequest struct {
 	HotKey         api.JSON                   `json:"hotwalletPvtKey,omitzero" holds:"string" doc:"Refused: see rotate"`
 }
 
+// AcceptsUnknown lets nothing stand in the way of a pause.
+func (in *settingsRequest) AcceptsUnknown([]string) bool { return in.Paused != nil && *in.Paused }
+
 func (in *settingsRequest) fault(m *mode) error {
 	switch {
 	case in.Name.Set && in.Name.Value == "":

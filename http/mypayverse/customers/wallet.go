@@ -13,7 +13,9 @@ import (
 func (a *area) walletRoutes() []api.Route {
 	unknown := fsm.Rejections{wire.ErrTwoCustomers, access.ErrNoCustomer, wire.ErrNoWallet}
 	return []api.Route{
-		api.Post("/wallet", a.provision, api.Spec{Summary: "The deposit address of a user, made at the first call", Rejections: treasury.Provision.Rejects.And(wire.ErrTwoCustomers)}),
+		api.Post("/wallet", a.provision, api.Spec{
+			Summary: "The deposit address of a user, made at the first call", Rejections: treasury.Provision.Rejects.And(wire.ErrTwoCustomers), Unknown: api.IgnoreUnknown,
+		}),
 		api.Get("/wallet/details", a.details, api.Spec{Summary: "A user's wallet with its newest 10 transactions", Rejections: unknown}),
 		api.Get("/wallet/transactions", a.history, api.Spec{Summary: "The newest 1,000 transactions of a wallet", Rejections: unknown}),
 	}

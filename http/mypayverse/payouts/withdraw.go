@@ -17,6 +17,7 @@ func (a *area) withdrawRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/WithdrawAsset", a.withdraw, api.Spec{
 			Summary: "Pay tokens out", Description: waits + "\n\n" + destinationRules, Follows: true, Rejections: treasury.Pay.Rejects.And(wire.ErrTwoCustomers, wire.ErrReverts),
+			IsRepeat: api.RepeatIf(repeatsPayout),
 		}),
 		api.Post("/withdraw/approve", a.decide, api.Spec{
 			Summary: "Approve or reject a payout", Description: waits + "\n\n" + approvalRules, Follows: true, Rejections: treasury.Decide.Rejects.And(wire.ErrTwoCustomers, wire.ErrReverts),
@@ -132,4 +133,10 @@ func (a *area) speedUp(c *api.Call, in subjectRequest) (reply, error) {
 	}
 	payout, err := treasury.SpeedUp.Submit(c, a.Proposer, s)
 	return wire.Say("Higher fee requested", wire.TransactionOf(payout)), err
+}
+
+// repeatsPayout reports whether the Idempotency-Key, which a payout keeps for ever, has led to an earlier payout.
+func repeatsPayout(v *store.View, _ string, out reply) bool {
+	_, found := hotwallet.Get(v, out.Result.ID)
+	return found
 }

@@ -24,11 +24,17 @@ func Area(name, tag string, routes ...[]api.Route) api.Area {
 		spec := &a.Routes[i].Spec
 		spec.Auth, spec.Scope, spec.Permission = Bearer, access.Scope, access.Session{}
 		spec.Rejections = spec.Rejections.And(identity.ErrWeakSession)
+		if a.Routes[i].Writes() {
+			spec.Accepts = append(spec.Accepts, CustomerField)
+		}
 	}
 	return a
 }
 
 // Accounts makes the area /api/auth, whose answers are flat.
 func Accounts(routes ...[]api.Route) api.Area {
-	return api.Area{Name: Surface + "-auth", Prefix: "/api/auth", Tag: "Accounts", Envelope: flat{}, Codes: codes, NoKeys: true, Routes: slices.Concat(routes...)}
+	return api.Area{
+		Name: Surface + "-auth", Prefix: "/api/auth", Tag: "Accounts", Envelope: flat{}, Codes: codes, NoKeys: true,
+		Routes: api.IgnoringUnknown(slices.Concat(routes...)),
+	}
 }

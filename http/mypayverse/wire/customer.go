@@ -9,17 +9,21 @@ import (
 	"coffer/store"
 )
 
+// CustomerField names the customer in the body or the query of any request.
+const CustomerField = "customerId"
+
 // CustomerHeader is the other place in which a request may name its customer.
 type CustomerHeader struct {
 	Named string `header:"X-Customer-Id" validate:"max=128" doc:"In place of customerId; a key needs neither"`
 }
 
-// Optional returns the customer of the member, the header or the key; it is empty without any.
+// Optional returns the customer of the member, the header, the query or the key; it is empty without any.
 func (h CustomerHeader) Optional(c *api.Call, member string) (store.ID, error) {
-	if member != "" && h.Named != "" && member != h.Named {
+	inQuery := c.Request().URL.Query().Get(CustomerField) // Only the input of a read has this as its member.
+	id := cmp.Or(member, h.Named, inQuery)
+	if cmp.Or(h.Named, id) != id || cmp.Or(inQuery, id) != id {
 		return "", ErrTwoCustomers
 	}
-	id := cmp.Or(member, h.Named)
 	if id == "" && c.Actor().Kind == fsm.Key {
 		id = c.Actor().Tenant
 	}

@@ -41,13 +41,14 @@ type problem struct {
 	Message string `json:"responseMessage" doc:"One of the texts that the response lists, with its <parts> filled in"`
 	Status  int    `json:"statusCode"`
 	Limit   int64  `json:"limit,omitzero" doc:"The figure of the limit on requests that is exceeded"`
+	Hint    string `json:"hint,omitzero" doc:"What was probably meant by a field that is not allowed"`
 }
 
 type envelope struct{ api.ProblemDetails }
 
 // Problem appends text and status.
 func (envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
-	dst, _ = binding.AppendJSON(dst, problem{sentence(answer, p), answer.Status, p.Limit}) // valid text always encodes
+	dst, _ = binding.AppendJSON(dst, problem{sentence(answer, p), answer.Status, p.Limit, p.Hint}) // valid text always encodes
 	return dst
 }
 
@@ -80,7 +81,7 @@ func sentence(answer api.Answer, p *api.Problem) string {
 		switch text := strings.ToValidUTF8(fmt.Sprint(f.Value), "?"); {
 		case f.Name == "field" && text != "":
 			field = text
-		case f.Name == "reason" && text == Required:
+		case f.Name == "reason" && (text == Required || text == api.ReasonEmpty):
 			fault = "required"
 		}
 	}

@@ -22,7 +22,7 @@ func (a *area) reviewRoutes() []api.Route {
 		}),
 		api.Post("/kyc/{inquiryId}", a.decide, api.Spec{
 			Summary: "Decide an inquiry, with or without documents", Auth: wire.Operator, Rejections: kyc.DecideCase.Rejects, NotFound: kyc.ErrNoCase,
-			Description: "An approval makes a pending user active. One document is approved for one user of a partner.",
+			Description: "An approval makes a pending user active. One document is approved for one user of a partner.", Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

@@ -16,6 +16,7 @@ func (a *area) startRoutes() []api.Route {
 		Summary: "Start the identity check of a user", Auth: wire.Partner, Rejections: fsm.Rejections{identity.ErrNoUser, kyc.ErrInProgress},
 		Description: "Send the user to verificationUrl. In the sandbox the last name decides at once: " +
 			"Fail fails, Review goes to manual_review, Upload waits for documents, any other is approved.",
+		Unknown: api.IgnoreUnknown,
 	})}
 }
 

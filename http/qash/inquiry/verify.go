@@ -27,7 +27,7 @@ func (a *area) page() api.Area {
 			api.Post("/{inquiryId}", a.receive, api.Spec{
 				Summary: "Hand in documents", Description: "The inquiry goes to manual_review. A link takes documents once",
 				Auth: api.Public, Media: []string{mediaHTML}, Parts: formParts, BodyLimit: maxForm, NoDryRun: true,
-				NotFound: kyc.ErrNoCase, Rejections: fsm.Rejections{kyc.ErrNoCase, kyc.ErrClosed, file.ErrTooMany},
+				NotFound: kyc.ErrNoCase, Rejections: fsm.Rejections{kyc.ErrNoCase, kyc.ErrClosed, file.ErrTooMany}, Unknown: api.IgnoreUnknown,
 			}),
 		},
 	}

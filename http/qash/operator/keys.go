@@ -20,7 +20,7 @@ func (a *area) keyRoutes() []api.Route {
 		api.Get("/partners/{partnerId}/keys", a.listKeys, api.Spec{Summary: "List keys without their secrets", Auth: wire.Operator, NotFound: identity.ErrNoPartner}),
 		api.Delete("/partners/{partnerId}/keys/{keyId}", a.revokeKey, api.Spec{
 			Summary: "Revoke a key", Auth: wire.Operator, Rejections: identity.RevokePartnerKey.Rejects, NotFound: identity.ErrNoKey,
-			Description: "Tokens of users go on with another key of the partner.",
+			Description: "Tokens of users go on with another key of the partner.", Unknown: api.AcceptUnknown,
 		}),
 	}
 }

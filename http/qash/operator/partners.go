@@ -12,11 +12,11 @@ import (
 
 func (a *area) partnerRoutes() []api.Route {
 	return []api.Route{
-		api.Post("/partners", a.addPartner, api.Spec{Summary: "Create a partner", Auth: wire.Operator, Status: http.StatusCreated}),
+		api.Post("/partners", a.addPartner, api.Spec{Summary: "Create a partner", Auth: wire.Operator, Status: http.StatusCreated, Unknown: api.IgnoreUnknown}),
 		api.Get("/partners", a.partners, api.Spec{Summary: "List partners, oldest first", Auth: wire.Operator}),
 		api.Put("/partners/{partnerId}/status", a.setPartnerStatus, api.Spec{
 			Summary: "Suspend or reinstate a partner", Auth: wire.Operator, NotFound: identity.ErrNoPartner,
-			Description: "No key of a suspended partner holds. Payouts on their way are finished.",
+			Description: "No key of a suspended partner holds. Payouts on their way are finished.", Unknown: api.IgnoreUnknown,
 		}),
 	}
 }
@@ -72,6 +72,9 @@ type partnerStatusRequest struct {
 	ofPartner
 	Status string `json:"status" validate:"required,oneof=active suspended"`
 }
+
+// AcceptsUnknown lets nothing stand in the way of a suspension.
+func (in *partnerStatusRequest) AcceptsUnknown([]string) bool { return in.Status == "suspended" }
 
 func (a *area) setPartnerStatus(c *api.Call, in partnerStatusRequest) (wire.Data[onePartner], error) {
 	t, err := identity.SuspendPartner.Submit(c, a.Proposer, identity.PartnerChange{Partner: in.Partner, Suspend: in.Status == "suspended"})

@@ -13,6 +13,7 @@ func (a *area) userRoutes() []api.Route {
 		Summary: "Suspend, reinstate or ban a user", Auth: wire.Operator, Rejections: identity.ChangeStatus.Rejects, NotFound: identity.ErrNoUser,
 		NoDryRun:    true, // it would show the user, and stand on no record
 		Description: "It acts on the next call, whatever token is held. A ban is for ever. A pending user becomes active by an identity check only.",
+		Unknown:     api.IgnoreUnknown,
 	})}
 }
 
@@ -20,6 +21,11 @@ type userStatusRequest struct {
 	User   store.ID        `path:"userId" validate:"id"`
 	Status identity.Status `json:"status" validate:"required,oneof=active suspended banned"`
 	Reason string          `json:"reason" mod:"trim" validate:"required,max=500"`
+}
+
+// AcceptsUnknown lets nothing stand in the way of a suspension or a ban.
+func (in *userStatusRequest) AcceptsUnknown([]string) bool {
+	return in.Status == "suspended" || in.Status == "banned"
 }
 
 func (a *area) setUserStatus(c *api.Call, in userStatusRequest) (wire.Data[wire.OneUser], error) {

@@ -17,6 +17,7 @@ func (a *area) userRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/users", a.register, api.Spec{
 			Summary: "Register an end user", Auth: wire.Partner, Status: http.StatusCreated, Rejections: identity.EnrolUser.Rejects,
+			Unknown: api.IgnoreUnknown,
 		}),
 		api.Get("/users", a.users, api.Spec{Summary: "List own users, newest first", Auth: wire.Partner}),
 		api.Get("/users/{userId}", a.user, api.Spec{Summary: "Read one user", Auth: wire.Partner, NotFound: identity.ErrNoUser}),

@@ -22,6 +22,9 @@ type webhookRequest struct {
 	URL api.Optional[string] `json:"url" validate:"http_url,max=2000" doc:"Null ends the events"`
 }
 
+// AcceptsUnknown lets nothing stand in the way of ending the webhook.
+func (in *webhookRequest) AcceptsUnknown([]string) bool { return in.URL.Null }
+
 // Check wants the member: a misspelt one must not end the events.
 func (in *webhookRequest) Check() *api.Violation {
 	if !in.URL.Set {

@@ -16,6 +16,7 @@ func (a *area) accountRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/accounts", a.open, api.Spec{
 			Summary: "Open a ledger account", Auth: wire.User, Status: http.StatusCreated, Rejections: fsm.Rejections{wallet.ErrTooMany},
+			Unknown: api.IgnoreUnknown,
 		}),
 		api.Get("/accounts", a.accounts, api.Spec{Summary: "List accounts, oldest first", Auth: wire.User}),
 		api.Get("/balance", a.balances, api.Spec{Summary: "Accounts with their balances, all of one moment", Auth: wire.User}),

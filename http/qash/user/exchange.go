@@ -18,6 +18,7 @@ func (a *area) exchangeRoutes() []api.Route {
 			Summary: "A signed quote that holds for 30 seconds", Auth: wire.User, ReadOnly: true, Rejections: exchange.OfferRejections,
 			Description: "The rate is cut to 8 decimals, below 1 to 12. toAmount is fromAmount times the rate, cut to the smallest unit. " +
 				"If QASH_TRM names a feed, Coffer reads it every hour, and every minute while it has no rate for today in Bogotá. Until it has one, a quote with pesos gets 503.",
+			Unknown: api.IgnoreUnknown,
 		}),
 		api.Post("/exchange/execute", a.execute, api.Spec{
 			Summary: "Execute a quote, once", Auth: wire.User, Status: http.StatusCreated, Rejections: exchange.ExecuteQuote.Rejects.And(wire.ErrBadQuote),

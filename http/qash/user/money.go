@@ -20,7 +20,7 @@ func (a *area) moneyRoutes() []api.Route {
 		api.Post("/deposit", a.deposit, api.Spec{
 			Summary: "Credit the user from the partner's settlement balance", Auth: wire.User, Rejections: settlement.DepositFunds.Rejects,
 			Description: "Provider and metadata.externalId name a deposit for good: the same facts again answer the first one.",
-			Words:       wire.Stopped,
+			Words:       wire.Stopped, IsRepeat: api.RepeatIf(repeatsDeposit),
 		}),
 		api.Post("/transfer", a.transfer, api.Spec{
 			Summary: "Move money to an account of any active user of the partner", Auth: wire.User, Status: http.StatusCreated,
@@ -94,4 +94,10 @@ func (a *area) transfer(c *api.Call, in transferRequest) (completed, error) {
 		From: in.From, To: in.To, Amount: in.Minor(), Memo: key.Seal(in.Description), Booking: wire.Booking,
 	})
 	return completed{done.Out, wire.Completed, done.Amount, in.Description}, err
+}
+
+// repeatsDeposit reports whether the externalId has led to an earlier deposit.
+func repeatsDeposit(v *store.View, tenant string, out completed) bool {
+	_, found := settlement.DepositOf(v, tenant, out.ID)
+	return found
 }

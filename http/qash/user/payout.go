@@ -19,6 +19,7 @@ func (a *area) payoutRoutes() []api.Route {
 		Words: wire.Stopped,
 		Description: "The money leaves the account at once, and comes back if the payout fails. " +
 			"The sandbox answers within two seconds; there, account numbers that end in 9999 are closed.",
+		IsRepeat: api.RepeatIf(repeatsPayout),
 	})}
 }
 
@@ -63,4 +64,10 @@ func (a *area) tellPayout(kind string) api.Teller {
 		p := payment.OfEvent(v, &e)
 		return []api.Message{{User: p.Owner, Type: kind, Data: wire.PayoutOf(a.Personal.In(v), p)}}
 	}
+}
+
+// repeatsPayout reports whether the transactionId has led to an earlier payout.
+func repeatsPayout(v *store.View, tenant string, out payoutResponse) bool {
+	_, found := payment.Get(v, tenant, out.ID)
+	return found
 }

@@ -77,6 +77,9 @@ type appChange struct {
 	Status api.Optional[string] `json:"status" validate:"oneof=ACTIVE SUSPENDED"`
 }
 
+// AcceptsUnknown lets nothing stand in the way of a suspension.
+func (in *appChange) AcceptsUnknown([]string) bool { return in.Status.Value == "SUSPENDED" }
+
 func (d *Door) changeApp(c *api.Call, in appChange) (appView, error) {
 	app, err := client.ChangeApp.Submit(c, d.Proposer, client.AppChange{
 		Number: uint64(in.ID), Name: in.Name.Value, Suspend: in.Status.Value == suspended, Resume: in.Status.Value == active,

@@ -16,7 +16,9 @@ func (d *Door) credentialRoutes() []api.Route {
 				"send money or work with cards. The request gets the code 1205 until then. Send the same request again within seven days of the approval.",
 		}),
 		api.Get("/credentials", d.listCredentials, api.Spec{Summary: "List credentials", Scope: wire.Admin}),
-		api.Delete("/credentials/{id}", d.deleteCredential, api.Spec{Summary: "Delete a credential", Scope: wire.Admin, Rejections: client.DeleteCredential.Rejects}),
+		api.Delete("/credentials/{id}", d.deleteCredential, api.Spec{
+			Summary: "Delete a credential", Scope: wire.Admin, Rejections: client.DeleteCredential.Rejects, Unknown: api.AcceptUnknown,
+		}),
 	}
 }
 

@@ -16,8 +16,8 @@ import (
 
 func (d *Door) loginRoutes() []api.Route {
 	return []api.Route{
-		api.Post("/saas-login", d.logIn, api.Spec{Summary: "Log in", Scope: wire.Login, Rejections: client.LogIn.Rejects}),
-		api.Post("/saas-refresh-token", d.refresh, api.Spec{Summary: "Get a new access token", Scope: wire.Login, Rejections: client.Refresh.Rejects}),
+		api.Post("/saas-login", d.logIn, api.Spec{Summary: "Log in", Scope: wire.Login, Rejections: client.LogIn.Rejects, Unknown: api.IgnoreUnknown}),
+		api.Post("/saas-refresh-token", d.refresh, api.Spec{Summary: "Get a new access token", Scope: wire.Login, Rejections: client.Refresh.Rejects, Unknown: api.IgnoreUnknown}),
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 
 func (a *area) accountRoutes() []api.Route {
 	return []api.Route{
-		api.Post("/accounts", a.open, api.Spec{Summary: "Open an account", Scope: wire.Issuing, Rejections: account.OpenAccount.Rejects}),
+		api.Post("/accounts", a.open, api.Spec{Summary: "Open an account", Scope: wire.Issuing, Rejections: account.OpenAccount.Rejects, Unknown: api.IgnoreUnknown}),
 		api.Get("/accounts", reading(a.accounts), api.Spec{Summary: "List accounts", Scope: wire.Read}),
 		api.Get("/accounts/{id}", reading(a.account), api.Spec{Summary: "One account", Scope: wire.Read, Rejections: fsm.Rejections{account.ErrNotFound}}),
 		api.Patch("/accounts/{id}", a.update, api.Spec{
@@ -108,6 +108,9 @@ type updateRequest struct {
 	Status      account.Status `json:"status,omitempty" validate:"omitempty,oneof=ACTIVE BLOCK CLOSED"`
 	CreditLimit api.Integer    `json:"creditLimit,omitzero" validate:"omitempty,min=0" doc:"Also needs the scope treasury"`
 }
+
+// AcceptsUnknown lets nothing stand in the way of blocking the account.
+func (in *updateRequest) AcceptsUnknown([]string) bool { return in.Status == account.Blocked }
 
 func (a *area) update(c *api.Call, in updateRequest) (accountView, error) {
 	owner := func(v *store.View) store.ID {

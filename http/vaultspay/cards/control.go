@@ -12,8 +12,8 @@ func (a *area) controlRoutes() []api.Route {
 		api.Post("/enroll-card-three-ds", a.enrol(true), write("Enrol a card in 3-D Secure", issuing.EnrolCard.Rejects)),
 		api.Post("/remove-card-three-ds", a.enrol(false), write("Take a card out of 3-D Secure", issuing.EnrolCard.Rejects)),
 		api.Post("/update-card-status", a.setStatus, write("Block a card, or make it active again", issuing.ResumeCard.Rejects)),
-		api.Post("/toggle-freeze-card", a.toggle, write("Freeze or thaw a card; send an Idempotency-Key", issuing.ToggleFreeze.Rejects)),
-		api.Post("/close-card", a.close, write("Close a card for good", issuing.CloseCard.Rejects)),
+		api.Post("/toggle-freeze-card", a.toggle, write("Freeze or thaw a card; send an Idempotency-Key", issuing.ToggleFreeze.Rejects).With(api.AcceptUnknown)),
+		api.Post("/close-card", a.close, write("Close a card for good", issuing.CloseCard.Rejects).With(api.AcceptUnknown)),
 		api.Post("/update-card-account", a.changeAccount, write("Have a card pay from another account", issuing.ChangeAccount.Rejects)),
 	}
 }
@@ -51,6 +51,9 @@ type cardStatusRequest struct {
 	Status issuing.Status `json:"cardStatus" validate:"required,oneof=ACTIVE BLOCK"`
 	Reason string         `json:"statusReason" mod:"trim" validate:"required,min=1,max=120"`
 }
+
+// AcceptsUnknown lets nothing stand in the way of blocking the card.
+func (in *cardStatusRequest) AcceptsUnknown([]string) bool { return in.Status == issuing.Blocked }
 
 type toggleRequest struct {
 	Named

@@ -11,10 +11,10 @@ func (a *area) plasticRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/process-card-request", a.produce, write("Have a physical card made, once its PIN is set", issuing.ProduceCard.Rejects)),
 		api.Post("/update-card-manufacturing", a.manufacture, api.Spec{
-			Summary: "Say how far a card is made", Scope: wire.Fulfilment, Rejections: issuing.TrackManufacturing.Rejects,
+			Summary: "Say how far a card is made", Scope: wire.Fulfilment, Rejections: issuing.TrackManufacturing.Rejects, Unknown: api.IgnoreUnknown,
 		}),
 		api.Post("/update-delivery-status", a.deliver, api.Spec{
-			Summary: "Say where a card is on its way", Scope: wire.Fulfilment, Rejections: issuing.TrackDelivery.Rejects,
+			Summary: "Say where a card is on its way", Scope: wire.Fulfilment, Rejections: issuing.TrackDelivery.Rejects, Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

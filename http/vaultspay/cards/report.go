@@ -11,11 +11,11 @@ import (
 
 func (a *area) reportRoutes() []api.Route {
 	return []api.Route{
-		api.Post("/report-card-issue", a.report, write("Report a card, which freezes it", issuing.FileReport.Rejects)),
-		api.Post("/review-report-card-issue", a.review, write("Review the report of a card", issuing.ReviewReport.Rejects)),
+		api.Post("/report-card-issue", a.report, write("Report a card, which freezes it", issuing.FileReport.Rejects).With(api.AcceptUnknown)),
+		api.Post("/review-report-card-issue", a.review, write("Review the report of a card", issuing.ReviewReport.Rejects).With(api.IgnoreUnknown)),
 		api.Post("/replace-card", a.replace, succeeding("Replace a reported card by one with a new number", issuing.ReplaceCard.Rejects)),
 		api.Post("/renew-card", a.renew, succeeding("Renew a reported card; number and PIN are kept", issuing.RenewCard.Rejects)),
-		api.Post("/decline-card", a.decline, write("Decline the report of a card, which stays frozen", issuing.DeclineReport.Rejects)),
+		api.Post("/decline-card", a.decline, write("Decline the report of a card, which stays frozen", issuing.DeclineReport.Rejects).With(api.IgnoreUnknown)),
 	}
 }
 

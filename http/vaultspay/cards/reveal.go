@@ -43,6 +43,7 @@ func reveal[View any](a *area, secret issuing.Secret, summary string, show func(
 		}
 		return show(s), nil
 	}, api.Spec{
+		Unknown: api.IgnoreUnknown,
 		Summary: summary, Description: "Each look is recorded. A card allows 30 an hour.",
 		Scope: wire.Reveal, Rejections: issuing.RevealCard.Rejects, NoDryRun: true,
 	})

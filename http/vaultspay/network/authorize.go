@@ -30,6 +30,9 @@ type authorizeRequest struct {
 	MerchantInitiated bool           `json:"merchantInitiated,omitzero"`
 }
 
+// AcceptsUnknown holds unless the unknown field may be the amount, because processors add fields to their messages.
+func (in *authorizeRequest) AcceptsUnknown([]string) bool { return in.Amount.Set }
+
 type threeDS struct {
 	Status string `json:"status" validate:"required,oneof=Y A N U R"`
 }

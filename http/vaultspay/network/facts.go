@@ -53,6 +53,9 @@ type clearRequest struct {
 	Final    *bool       `json:"final,omitempty" doc:"Releases the rest of the hold; true unless given"`
 }
 
+// AcceptsUnknown holds unless the unknown field may be the amount, because the message reports what has happened.
+func (in *clearRequest) AcceptsUnknown([]string) bool { return in.Amount.Set }
+
 func (a *area) clear(c *api.Call, in clearRequest) (posting, error) {
 	d := in.draft(&in, in.Amount, in.Currency)
 	if d.Partial = in.Final != nil && !*in.Final; !d.Partial {
@@ -67,6 +70,9 @@ type refundRequest struct {
 	Currency string      `json:"currencyCode" validate:"required,len=3,alpha,uppercase"`
 }
 
+// AcceptsUnknown holds unless the unknown field may be the amount, because the message reports what has happened.
+func (in *refundRequest) AcceptsUnknown([]string) bool { return in.Amount.Set }
+
 func (a *area) refund(c *api.Call, in refundRequest) (posting, error) {
 	return a.post(c, clearing.Refund, in.draft(&in, in.Amount, in.Currency))
 }
@@ -76,6 +82,9 @@ type reverseRequest struct {
 	original
 	Amount api.Integer `json:"amount,omitzero" null:"money" validate:"min=1" doc:"In the merchant's currency; all unless given"`
 }
+
+// AcceptsUnknown holds unless the unknown field may be the amount, because the message reports what has happened.
+func (in *reverseRequest) AcceptsUnknown([]string) bool { return in.Amount.Set }
 
 // Check wants an authorization.
 func (in *reverseRequest) Check() *api.Violation {

@@ -28,7 +28,9 @@ func (a *area) contactRoutes() []api.Route {
 		}),
 		api.Post(path, a.addContact, api.Spec{Summary: "Keep an IBAN to pay to", Scope: wire.Transfer, Rejections: transfer.AddContact.Rejects.And(errIBAN)}),
 		api.Get(path, a.listContacts, api.Spec{Summary: "List contacts", Scope: wire.Read, Rejections: fsm.Rejections{holder.ErrNoHolder}}),
-		api.Delete(path+"/{id}", a.removeContact, api.Spec{Summary: "Remove a contact", Scope: wire.Transfer, Rejections: transfer.RemoveContact.Rejects}),
+		api.Delete(path+"/{id}", a.removeContact, api.Spec{
+			Summary: "Remove a contact", Scope: wire.Transfer, Rejections: transfer.RemoveContact.Rejects, Unknown: api.AcceptUnknown,
+		}),
 	}
 }
 

@@ -22,6 +22,7 @@ func (a *area) entryRoutes() []api.Route {
 				"Give the entry the reference that the bank's statement will have. Otherwise its line stays unmatched as maybe_repeat, and staff must dismiss it. " +
 				"A credit is refused if a statement line of the last seven days has credited the same amount to that customer or partner. " +
 				"A pending entry becomes stale when its line arrives under another reference. Its approval then gets the code 1202, and it can only be rejected.",
+			IsRepeat: api.RepeatIf(repeatsEntry),
 		}),
 		wire.Saying(overtaken, api.Post("/bank-entries/{id}/decision", a.decideEntry, api.Spec{
 			Summary: "Decide the bank entry of another credential", Scope: wire.Treasury, Rejections: transfer.DecideEntry.Rejects,
@@ -151,4 +152,10 @@ func (a *area) listEntries(c *api.Call, in entriesRequest) (out wire.List[bankEn
 		return err
 	})
 	return out, err
+}
+
+// repeatsEntry reports whether the bankReference has led to an earlier entry.
+func repeatsEntry(v *store.View, tenant string, out bankEntry) bool {
+	_, found := transfer.EntryOf(v, tenant, out.ID)
+	return found
 }

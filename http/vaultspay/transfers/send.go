@@ -27,6 +27,7 @@ func (a *area) sendRoutes() []api.Route {
 		Summary: "Pay to a contact, or to another account of the app", Scope: wire.Transfer, Rejections: transfer.Send.Rejects,
 		Description: "Money for an account of ours arrives at once. For another bank, amount and charges are on hold until its word is in. " +
 			"The sandbox answers within two seconds; there, bank code 999 sends all back.",
+		IsRepeat: api.RepeatIf(repeatsTransfer),
 	})}
 }
 
@@ -119,4 +120,10 @@ func destinationOf(v *store.View, key *secret.Key, payee payment.BankAccount) tr
 
 func isIn(number money.IBAN, country string) bool {
 	return slices.ContainsFunc(atlas.Countries(), func(c atlas.Country) bool { return c.ISO3 == country && c.ISO2 == number.Country() })
+}
+
+// repeatsTransfer reports whether the refId has led to an earlier transfer.
+func repeatsTransfer(v *store.View, tenant string, out directTransfer) bool {
+	first, found := account.TransactionOf(v, tenant, out.ID)
+	return found && first.UUID() == out.TransactionID
 }

@@ -12,8 +12,10 @@ import (
 func (a *area) addressRoutes() []api.Route {
 	return []api.Route{
 		wire.Saying(wire.Words{holder.ErrStated: wire.DuplicateResource.At("type", "exists already")},
-			api.Post("/kyc/addresses", a.addAddress, api.Spec{Summary: "Send an address of a user, one of each type", Scope: wire.Issuing, Rejections: stating})),
-		api.Patch("/kyc/addresses", a.amendAddress, api.Spec{Summary: "Change the address of a type", Scope: wire.Issuing, Rejections: amending}),
+			api.Post("/kyc/addresses", a.addAddress, api.Spec{
+				Summary: "Send an address of a user, one of each type", Scope: wire.Issuing, Rejections: stating, Unknown: api.IgnoreUnknown,
+			})),
+		api.Patch("/kyc/addresses", a.amendAddress, api.Spec{Summary: "Change the address of a type", Scope: wire.Issuing, Rejections: amending, Unknown: api.IgnoreUnknown}),
 	}
 }
 

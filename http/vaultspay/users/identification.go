@@ -20,7 +20,10 @@ import (
 
 func (a *area) documentRoutes() []api.Route {
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
-		return api.Spec{Summary: summary, Scope: wire.Issuing, Rejections: rejections.And(kyc.ErrSamePerson), BodyLimit: api.MaxBodyLimit, NoDryRun: true}
+		return api.Spec{
+			Summary: summary, Scope: wire.Issuing, Rejections: rejections.And(kyc.ErrSamePerson), BodyLimit: api.MaxBodyLimit, NoDryRun: true,
+			Unknown: api.IgnoreUnknown,
+		}
 	}
 	return []api.Route{
 		api.Post("/kyc/identification", a.addDocuments, spec("Send the documents of a user", stating)),

@@ -18,9 +18,10 @@ var (
 
 func (a *area) personalRoutes() []api.Route {
 	return []api.Route{
-		api.Post("/kyc/personal", a.addPersonal, api.Spec{Summary: "Send the personal info of a user", Scope: wire.Issuing, Rejections: stating}),
+		api.Post("/kyc/personal", a.addPersonal, api.Spec{Summary: "Send the personal info of a user", Scope: wire.Issuing, Rejections: stating, Unknown: api.IgnoreUnknown}),
 		api.Patch("/kyc/personal", a.amendPersonal, api.Spec{
 			Summary: "Change personal info while the record is PENDING", Scope: wire.Issuing, Rejections: amending.And(holder.ErrLocked),
+			Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

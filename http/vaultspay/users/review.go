@@ -27,6 +27,7 @@ func (a *area) reviewRoutes() []api.Route {
 			Summary: "Verify or reject a user", Scope: wire.KYC, Rejections: holder.Decide.Rejects,
 			Description: "A rejection also withdraws a verification. The user then gets no new card and sends no transfer. To stop their cards too, block or suspend them. " +
 				"A verification ends after the expiryDate of the user's last identity document, in UTC.",
+			Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

@@ -19,14 +19,16 @@ func (a *area) userRoutes() []api.Route {
 		api.Post("/users", a.register, api.Spec{
 			Summary: "Create a user", Description: "With email, or countryCode and phone, or all three. " +
 				"A phone number belongs to one user of an app.",
-			Scope: wire.Issuing, Rejections: holder.Register.Rejects,
+			Scope: wire.Issuing, Rejections: holder.Register.Rejects, Unknown: api.IgnoreUnknown,
 		}),
 		api.Get("/users", a.users, api.Spec{Summary: "List users", Description: "The app's own user is their parent, and not among them", Scope: wire.Read}),
 		api.Get("/users/{id}", a.user, api.Spec{Summary: "Read a user", Scope: wire.Read, Rejections: fsm.Rejections{holder.ErrNoHolder}}),
-		api.Patch("/users/{id}", a.update, api.Spec{Summary: "Change status or contacts of a user", Scope: wire.Issuing, Rejections: holder.Update.Rejects}),
+		api.Patch("/users/{id}", a.update, api.Spec{
+			Summary: "Change status or contacts of a user", Scope: wire.Issuing, Rejections: holder.Update.Rejects, Unknown: api.IgnoreUnknown,
+		}),
 		api.Delete("/users/{id}", a.remove, api.Spec{
 			Summary: "Forget a user's personal data", Description: "Not while a card, an account or a dispute is open. Money rows stay",
-			Scope: wire.Issuing, Rejections: holder.Delete.Rejects,
+			Scope: wire.Issuing, Rejections: holder.Delete.Rejects, Unknown: api.IgnoreUnknown,
 		}),
 	}
 }
@@ -156,6 +158,9 @@ type updateRequest struct {
 	Status holder.Status `json:"status,omitempty" validate:"omitempty,oneof=ACTIVE PENDING BLOCK"`
 	contacts
 }
+
+// AcceptsUnknown lets nothing stand in the way of blocking the user.
+func (in *updateRequest) AcceptsUnknown([]string) bool { return in.Status == holder.Blocked }
 
 func (a *area) update(c *api.Call, in updateRequest) (userView, error) {
 	var parent userSummary

@@ -32,7 +32,7 @@ func (a *area) configureRoutes() []api.Route {
 		api.Post("/endpoints/{id}/rotate", a.rotate, api.Spec{
 			Summary: "Change the signing secret; for 24 hours both sign", Scope: wire.Admin, Rejections: unknownEndpoint,
 		}),
-		api.Delete("/endpoints/{id}", a.remove, api.Spec{Summary: "Remove an endpoint", Scope: wire.Admin, Rejections: unknownEndpoint}),
+		api.Delete("/endpoints/{id}", a.remove, api.Spec{Summary: "Remove an endpoint", Scope: wire.Admin, Rejections: unknownEndpoint, Unknown: api.AcceptUnknown}),
 	}
 }
 
@@ -95,6 +95,11 @@ type changeRequest struct {
 	wire.ByID
 	URL api.Optional[string] `json:"url" validate:"url,max=2000"`
 	Options
+}
+
+// AcceptsUnknown lets nothing stand in the way of switching the endpoint off.
+func (in *changeRequest) AcceptsUnknown([]string) bool {
+	return in.Enabled.Given() && !in.Enabled.Value
 }
 
 func (a *area) change(c *api.Call, in changeRequest) (Endpoint, error) {

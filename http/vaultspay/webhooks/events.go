@@ -15,6 +15,7 @@ func (a *area) eventRoutes() []api.Route {
 		api.Get("/events", a.listEvents, api.Spec{Summary: "List the events of 30 days, oldest first", Scope: wire.Admin}),
 		api.Post("/events/{id}/resend", a.resend, api.Spec{
 			Summary: "Send an event again", Scope: wire.Admin, Rejections: outbox.ResendLetter.Rejects, NotFound: outbox.ErrNoLetter,
+			Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

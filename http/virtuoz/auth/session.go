@@ -19,7 +19,7 @@ func (a *area) sessionRoutes() []api.Route {
 	return []api.Route{
 		api.Get("/auth/sessions", a.sessions, api.Spec{Summary: "Show the caller's live sessions", Auth: wire.User}),
 		api.Post("/auth/sessions/{session_id}/revoke", a.revoke, api.Spec{
-			Summary: "Close one of the caller's sessions", Auth: wire.User, Rejections: member.EndSession.Rejects,
+			Summary: "Close one of the caller's sessions", Auth: wire.User, Rejections: member.EndSession.Rejects, Unknown: api.AcceptUnknown,
 		}),
 	}
 }
@@ -82,8 +82,9 @@ func (a *area) logoutRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/auth/logout", a.logout, api.Spec{
 			Summary: "Close the caller's session", Description: "The refresh cookie will do.", Auth: wire.User.OrNobody(), Status: http.StatusNoContent,
+			Unknown: api.AcceptUnknown,
 		}),
-		api.Post("/auth/logout-all", a.logoutAll, api.Spec{Summary: "Close every session of the caller", Auth: wire.User}),
+		api.Post("/auth/logout-all", a.logoutAll, api.Spec{Summary: "Close every session of the caller", Auth: wire.User, Unknown: api.AcceptUnknown}),
 	}
 }
 

@@ -62,6 +62,18 @@ func (in *observation) Check() *api.Violation {
 	return cmp.Or(readNative(&in.amount, in.Amount, "amount_native"), readNative(&in.fee, in.Fee, "network_fee_native"))
 }
 
+// AcceptsUnknown holds unless an unknown field may be an amount that is missing, because the signer reports what has happened.
+func (in *observation) AcceptsUnknown(names []string) bool {
+	switch in.Type {
+	case custody.TransferIn:
+		return in.Amount != nil
+	case custody.TransferOut, custody.TransferOutFailed:
+		isFee := func(name string) bool { return strings.Contains(strings.ToLower(name), "fee") }
+		return in.Fee != nil || !slices.ContainsFunc(names, isFee)
+	}
+	return needs[in.Type] != nil
+}
+
 func readNative(to *custody.Native, text *string, field string) *api.Violation {
 	if text == nil {
 		return nil

@@ -80,6 +80,9 @@ type statusRequest struct {
 	Status member.Status `json:"status" validate:"required,oneof=active suspended closed erased"`
 }
 
+// AcceptsUnknown lets nothing stand in the way of a suspension.
+func (in *statusRequest) AcceptsUnknown([]string) bool { return in.Status == member.Suspended }
+
 func (a *area) setStatus(c *api.Call, in statusRequest) (auth.User, error) {
 	order, key, err := a.seal(c, in.Order)
 	if err != nil {
