@@ -5,10 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"reflect"
 	"time"
-
-	"github.com/alecthomas/kong"
 
 	"coffer/fsm/ledger"
 	"coffer/http/admin"
@@ -31,16 +28,6 @@ type booksCommand struct {
 	Close           closeCommand           `cmd:"" help:"Close a ledger's books up to and including a past day. This cannot be undone."`
 	Periods         periodsCommand         `cmd:"" help:"List the closed accounting periods of a ledger."`
 	Proof           proofCommand           `cmd:"" help:"Print the proof of an account's closing balance, which an auditor checks with coffer verify balance."`
-}
-
-// AfterApply refuses an empty flag, so that an unset variable of a script does not widen a report to all time or all ledgers.
-func (booksCommand) AfterApply(parsed *kong.Context) error {
-	for _, step := range parsed.Path {
-		if step.Flag != nil && step.Flag.Target.Kind() == reflect.String && step.Flag.Target.String() == "" {
-			return fmt.Errorf("--%s is empty: give a value, or leave the flag out", step.Flag.Name)
-		}
-	}
-	return nil
 }
 
 // reportFlags are the flags shared by the reports that cover a period.

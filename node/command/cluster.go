@@ -60,7 +60,7 @@ func (clusterMembersCommand) Run(ctx context.Context, c *clusterCommand) error {
 
 type clusterChangeCommand struct {
 	Nodes []string `arg:"" help:"Ids of the nodes."`
-	Prev  int64    `name:"prev-index" help:"Refuse the change if the cluster's list of nodes has changed since this log index. Default: the index of the current list."`
+	Prev  int64    `nonzero:"" name:"prev-index" help:"Refuse the change if the cluster's list of nodes has changed since this log index. Default: the index of the current list."`
 }
 
 func (p *clusterChangeCommand) Run(ctx context.Context, parsed *kong.Context, c *clusterCommand) error {

@@ -102,6 +102,9 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 		_ = incomplete.PrintUsage(false) // The exit code already reports a failure.
 		return exit.ExitUsage
 	}
+	if err == nil {
+		err = checkFlagsGiven(parsed)
+	}
 	if err != nil {
 		_, _ = visible.WriteLines(os.Stderr, "coffer: "+explainUsage(err)+"\n")
 		if len(arguments) > 0 && arguments[0] == "verify" {

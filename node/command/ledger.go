@@ -73,7 +73,7 @@ func (c ledgerCurrencyCommand) Run(ctx context.Context, l *ledgerCommand) error 
 type ledgerKeyCreateCommand struct {
 	Ledger string   `arg:"" help:"Name of the ledger."`
 	Scope  []string `required:"" enum:"read,write,close,screening,bank,payout" help:"What the key may do: read, write, close (accounting periods), screening (sanctions checks), bank (statement lines and deposit references) or payout (request payouts). No scope includes another, so repeat the flag for each one."`
-	Rate   int64    `placeholder:"N" help:"Rate limit of the key, in requests per minute on each node. Default: no limit."`
+	Rate   int64    `nonzero:"" placeholder:"N" help:"Rate limit of the key, in requests per minute on each node. Default: no limit."`
 }
 
 // Help says how far the scope bank reaches.

@@ -14,11 +14,11 @@ import (
 )
 
 type paymentExportCommand struct {
-	Format   string  `name:"format" enum:"csv,pacs.008,pain.001,pain.001.001.09,pain.001.001.03,nacha" default:"csv" placeholder:"NAME" help:"File format: csv (default); pain.001, which an account holder sends to a bank (ISO 20022, version 001.09), or the older pain.001.001.03; nacha, for ACH in the US; or pacs.008, which banks send each other (version 001.08)."`
-	Batch    *uint64 `name:"batch" placeholder:"N" help:"Write this earlier batch again, byte for byte, instead of a new one."`
-	Currency string  `name:"currency" placeholder:"CODE" help:"Export only payouts in this currency. By default, pain.001 uses the currency of the oldest payout, and the other formats include all currencies."`
-	Date     string  `name:"date" placeholder:"YYYY-MM-DD" help:"Day on which the bank is to pay. By default today in UTC, or the next business day. For nacha it is the next banking day in New York, and a day on which banks are closed moves to the next banking day. Banks treat a NACHA file that is dated today as same-day."`
-	Trial    bool    `name:"trial" help:"Write a pain.001 or NACHA file for your bank's test, with the real headers but no payout. It changes nothing."`
+	Format   string `name:"format" enum:"csv,pacs.008,pain.001,pain.001.001.09,pain.001.001.03,nacha" default:"csv" placeholder:"NAME" help:"File format: csv (default); pain.001, which an account holder sends to a bank (ISO 20022, version 001.09), or the older pain.001.001.03; nacha, for ACH in the US; or pacs.008, which banks send each other (version 001.08)."`
+	Batch    uint64 `name:"batch" nonzero:"" placeholder:"N" help:"Write this earlier batch again, byte for byte, instead of a new one."`
+	Currency string `name:"currency" placeholder:"CODE" help:"Export only payouts in this currency. By default, pain.001 uses the currency of the oldest payout, and the other formats include all currencies."`
+	Date     string `name:"date" placeholder:"YYYY-MM-DD" help:"Day on which the bank is to pay. By default today in UTC, or the next business day. For nacha it is the next banking day in New York, and a day on which banks are closed moves to the next banking day. Banks treat a NACHA file that is dated today as same-day."`
+	Trial    bool   `name:"trial" help:"Write a pain.001 or NACHA file for your bank's test, with the real headers but no payout. It changes nothing."`
 }
 
 func (paymentExportCommand) Help() string {
@@ -57,11 +57,11 @@ lists have changed. Give the bank only one file of each batch. A batch that was 
 // Run writes a payout file to standard output. It first reports the payouts that a new batch has left out, because
 // writing the file may fail.
 func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
-	if e.earlierBatch() != 0 && e.Currency+e.Date != "" {
+	if e.Batch != 0 && e.Currency+e.Date != "" {
 		return exit.Usage{Err: errors.New("--batch writes an earlier batch again unchanged, so it takes neither --currency nor --date")}
 	}
 	choose := bank.toExport
-	if e.earlierBatch() != 0 { // Each bank account has a batch of that number.
+	if e.Batch != 0 { // Each bank account has a batch of that number.
 		choose = bank.one
 	}
 	tenant, err := choose()
@@ -71,7 +71,7 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, bank 
 	if e.Trial {
 		return e.runTrial(ctx, p, tenant)
 	}
-	number, write := e.earlierBatch(), p.operator().RewriteBatch
+	number, write := e.Batch, p.operator().RewriteBatch
 	if number == 0 {
 		write = p.operator().ExportPayouts
 		made, err := p.operator().NewBatch(ctx, string(tenant), e.Format, e.Currency, e.Date)
@@ -79,9 +79,6 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, bank 
 			return err
 		}
 		number = made.Number
-		if e.Batch != nil {
-			visible.Eprintf("warning: --batch 0 names no earlier batch, so this is the new batch %d and no copy; its payouts now count as sent\n", number)
-		}
 		for _, unfit := range made.Unfit {
 			visible.Eprintln("left out:", unfit)
 		}
@@ -102,19 +99,11 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, bank 
 	return err
 }
 
-// earlierBatch returns the number of the batch to write again, or zero for a new one.
-func (e *paymentExportCommand) earlierBatch() uint64 {
-	if e.Batch == nil {
-		return 0
-	}
-	return *e.Batch
-}
-
 // runTrial writes a trial file to standard output, and says what the bank would do with it.
 func (e *paymentExportCommand) runTrial(ctx context.Context, p *paymentCommand, ledger ledgerName) error {
 	content := "a transfer of the smallest amount from your account to itself"
 	switch {
-	case e.earlierBatch() != 0:
+	case e.Batch != 0:
 		return exit.Usage{Err: errors.New("a trial file belongs to no batch, so give either --trial or --batch")}
 	case e.Format == bankfile.NACHA:
 		content = "a prenote to your own account"

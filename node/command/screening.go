@@ -159,7 +159,7 @@ func (c *screeningCheckCommand) Run(ctx context.Context, s *screeningCommand) er
 type screeningFilesCommand struct {
 	List    string `arg:"" help:"Name of the list."`
 	File    string `arg:"" help:"ZIP file to create. The SHA-256 in a screening proof is that of the files in it, concatenated."`
-	Version uint64 `placeholder:"N" help:"Version of the list. Default: the newest."`
+	Version uint64 `nonzero:"" placeholder:"N" help:"Version of the list. Default: the newest."`
 }
 
 func (c *screeningFilesCommand) Run(ctx context.Context, s *screeningCommand) error {

@@ -76,7 +76,7 @@ func (c *caseShowCommand) Run(ctx context.Context, s *screeningCommand) error {
 type caseDecideCommand struct {
 	oneCase
 	Decision string `arg:"" enum:"clear,block,reject,release,report" help:"The decision: clear (a false alarm; everything continues), block (keep the customer on hold, or freeze the payment), reject (refuse the payment and return its money), release (end a block) or report (end a case that holds no money with a report to the authority)."`
-	Revision int64  `placeholder:"N" help:"The revision of the case that you reviewed, as coffer screening case show prints it. The decision is refused if something was added since."`
+	Revision int64  `nonzero:"" placeholder:"N" help:"The revision of the case that you reviewed, as coffer screening case show prints it. The decision is refused if something was added since."`
 }
 
 // Help says how far and how long a decision holds.
