@@ -12,6 +12,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/node/backup"
+	"coffer/node/envelope"
 	"coffer/node/repair"
 	"coffer/snapshot"
 	"coffer/store"
@@ -37,7 +38,7 @@ func backupError(err error) error {
 		return fmt.Errorf("%w: %w", api.ErrNotApplied, err)
 	}
 	for cause, answer := range map[error]*fsm.Rejection{
-		snapshot.ErrBusy: admin.ErrBackupBusy, snapshot.ErrNoSpace: admin.ErrBackupRoom, snapshot.ErrRecipient: admin.ErrRecipient,
+		snapshot.ErrBusy: admin.ErrBackupBusy, snapshot.ErrNoSpace: admin.ErrBackupRoom, envelope.ErrRecipient: admin.ErrRecipient,
 	} {
 		if errors.Is(err, cause) {
 			return answer.With(fsm.Text("reason", err.Error()))

@@ -49,7 +49,7 @@ func TestOneOfManyKeysOfOneNameIsMade(t *testing.T) {
 func copyOf(t *testing.T, h *hosted) (container []byte, index uint64) {
 	t.Helper()
 	var to bytes.Buffer
-	summary, err := h.snaps.Backup(t.Context(), &to, nil, nil)
+	summary, err := h.snaps.Backup(t.Context(), &to, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -100,7 +100,7 @@ func TestABackupOfAFollowerHoldsWhatWasAnswered(t *testing.T) {
 		if _, err := nodes["node-2"].Backup(t.Context(), &to, admin.BackupOrder{}); err != nil {
 			t.Fatal(err)
 		}
-		header, _, err := snapshot.Inspect(&to, nil)
+		header, err := snapshot.Inspect(&to)
 		if err != nil || header.Index < answered {
 			t.Errorf("the backup is of entry %d, entry %d was answered before: %v", header.Index, answered, err)
 		}
@@ -109,7 +109,7 @@ func TestABackupOfAFollowerHoldsWhatWasAnswered(t *testing.T) {
 
 func TestANodeBacksUpByItself(t *testing.T) {
 	t.Parallel()
-	secret, recipient, _ := snapshot.GenerateKey()
+	secret, recipient, _ := envelope.GenerateKey()
 	plan := BackupPlan{Dir: t.TempDir(), Every: 24 * time.Hour, Keep: 2, Recipients: []string{recipient}}
 	h := mustHost(t, t.TempDir(), func(c *Config) { c.Backups = plan })
 	defer h.end(t)

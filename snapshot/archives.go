@@ -9,12 +9,8 @@ import (
 
 // Archives returns the records of the archive files that the state in a container refers to. Those rows come near the start
 // of the container, so Archives reads little more than the header. It therefore does not verify the container as a whole.
-func Archives(from io.Reader, secrets []string) (files []store.ArchiveFile, err error) {
-	stream, _, err := decrypt(from, secrets)
-	if err != nil {
-		return nil, err
-	}
-	r, err := NewReader(stream)
+func Archives(from io.Reader) (files []store.ArchiveFile, err error) {
+	r, err := NewReader(from)
 	if err != nil || r.Header().Version < 2 {
 		return nil, err
 	}

@@ -27,9 +27,9 @@ func (p Progress) of(step string) func(done, total int64) {
 
 // Backup writes a container of the state as it is now. The node goes on
 // meanwhile: pages are pinned only while a copy is made on its own disk.
-// Recipients encrypt it; without any it is the canonical stream itself. A
+// A container is the canonical stream itself, which the caller may encrypt. A
 // container that was cut off at any place is refused by every reader.
-func (v *Virtual) Backup(ctx context.Context, to io.Writer, recipients []string, progress Progress) (Summary, error) {
+func (v *Virtual) Backup(ctx context.Context, to io.Writer, progress Progress) (Summary, error) {
 	if !v.reserve() {
 		return Summary{}, ErrBusy
 	}
@@ -39,7 +39,7 @@ func (v *Virtual) Backup(ctx context.Context, to io.Writer, recipients []string,
 	if err != nil {
 		return Summary{}, fmt.Errorf("back up: %w", err)
 	}
-	err = send(ctx, paced(ctx, to, rate), stream, recipients, progress.of("send"))
+	err = send(ctx, paced(ctx, to, rate), stream, progress.of("send"))
 	if err := errors.Join(err, stream.Close()); err != nil {
 		return Summary{}, fmt.Errorf("back up: %w", err)
 	}
@@ -62,20 +62,14 @@ func (v *Virtual) unreserve() {
 	v.busy = false
 }
 
-func send(ctx context.Context, to io.Writer, stream *spooled, recipients []string, progress func(done, total int64)) error {
-	sealed, err := encrypt(to, recipients)
-	if err != nil {
-		return err
-	}
-	out := &meter{to: sealed, tell: func(done int64) {
+func send(ctx context.Context, to io.Writer, stream *spooled, progress func(done, total int64)) error {
+	out := &meter{to: to, tell: func(done int64) {
 		if progress != nil {
 			progress(done, stream.summary.Bytes)
 		}
 	}}
-	if _, err := io.CopyBuffer(struct{ io.Writer }{out}, untilDone(ctx, stream.File), make([]byte, 256<<10)); err != nil {
-		return err
-	}
-	return sealed.Close()
+	_, err := io.CopyBuffer(struct{ io.Writer }{out}, untilDone(ctx, stream.File), make([]byte, 256<<10))
+	return err
 }
 
 // untilDone reads until the context ends.
@@ -94,17 +88,13 @@ func (r *contextReader) Read(b []byte) (int, error) {
 }
 
 // Inspect reads the header of a container and nothing else: whether the rest is
-// sound is for Verify. Secrets are only needed for an encrypted one.
-func Inspect(from io.Reader, secrets []string) (h Header, encrypted bool, err error) {
-	stream, encrypted, err := decrypt(from, secrets)
+// sound is for Verify.
+func Inspect(from io.Reader) (Header, error) {
+	r, err := NewReader(from)
 	if err != nil {
-		return Header{}, encrypted, err
+		return Header{}, err
 	}
-	r, err := NewReader(stream)
-	if err != nil {
-		return Header{}, encrypted, err
-	}
-	return r.Header(), encrypted, nil
+	return r.Header(), nil
 }
 
 // Verification describes how a container is verified.
@@ -113,7 +103,6 @@ type Verification struct {
 	Schema   *store.Schema
 	Sums     func(*store.View) ([]Sum, error) // as in Source
 	Newest   uint32                           // state-machine version this program can run
-	Secrets  []string                         // for an encrypted container
 	Progress Progress                         // may be nil
 	// Check verifies what the state means: the chain, the books, invariants. The
 	// database is open for reading only. May be nil.
@@ -128,10 +117,6 @@ type Verification struct {
 // order, counts and SHA-256, every row and page, the end of the chain, the sums
 // and what Check finds. It needs no node.
 func Verify(ctx context.Context, from io.Reader, o Verification) (summary Summary, err error) {
-	stream, _, err := decrypt(untilDone(ctx, from), o.Secrets)
-	if err != nil {
-		return Summary{}, err
-	}
 	dir, err := os.MkdirTemp(o.Dir, "coffer-verify-")
 	if err != nil {
 		return Summary{}, fmt.Errorf("verify the backup: %w", err)
@@ -144,7 +129,7 @@ func Verify(ctx context.Context, from io.Reader, o Verification) (summary Summar
 		progress:  o.Progress.bytes("read"),
 		checkRoom: o.CheckRoom,
 	}
-	return p.build(stream)
+	return p.build(untilDone(ctx, from))
 }
 
 // bytes is of for a step whose total is not known.

@@ -11,16 +11,14 @@ import (
 	"strings"
 	"testing"
 
-	"filippo.io/age"
-
 	"coffer/store"
 )
 
 // backup makes a container of an appliance.
-func (a *appliance) backup(t testing.TB, recipients ...string) ([]byte, Summary) {
+func (a *appliance) backup(t testing.TB) ([]byte, Summary) {
 	t.Helper()
 	var container bytes.Buffer
-	summary, err := a.exchange(t).Backup(t.Context(), &container, recipients, nil)
+	summary, err := a.exchange(t).Backup(t.Context(), &container, nil)
 	must(t, err)
 	return container.Bytes(), summary
 }
@@ -35,7 +33,7 @@ func TestABackupIsTheCanonicalStream(t *testing.T) {
 	var steps []string
 	last := map[string]int64{}
 	var container bytes.Buffer
-	made, err := one.exchange(t).Backup(t.Context(), &container, nil, func(step string, done, total int64) {
+	made, err := one.exchange(t).Backup(t.Context(), &container, func(step string, done, total int64) {
 		if len(steps) == 0 || steps[len(steps)-1] != step {
 			steps = append(steps, step)
 		}
@@ -55,9 +53,9 @@ func TestABackupIsTheCanonicalStream(t *testing.T) {
 	if left := files(t, filepath.Join(one.dir, "snap")); len(left) > 0 {
 		t.Errorf("%v is left", left)
 	}
-	header, encrypted, err := Inspect(bytes.NewReader(container.Bytes()[:2000]), nil)
+	header, err := Inspect(bytes.NewReader(container.Bytes()[:2000]))
 	must(t, err)
-	if encrypted || header.Index != 91 || header.ClusterID != testCluster {
+	if header.Index != 91 || header.ClusterID != testCluster {
 		t.Errorf("inspected %+v", header)
 	}
 }
@@ -75,7 +73,7 @@ func TestABackupOfAStoppedNode(t *testing.T) {
 	c := one.config()
 	c.DB, c.Dir = db, t.TempDir()
 	var container bytes.Buffer
-	_, err = NewExchange(c).Backup(t.Context(), &container, nil, nil)
+	_, err = NewExchange(c).Backup(t.Context(), &container, nil)
 	must(t, errors.Join(err, db.Close()))
 	after, err := os.ReadFile(path)
 	must(t, err)
@@ -90,12 +88,12 @@ func TestOneBackupAtATime(t *testing.T) {
 	reader, writer := io.Pipe()
 	ended := make(chan error, 1)
 	go func() {
-		_, err := v.Backup(context.Background(), writer, nil, nil)
+		_, err := v.Backup(context.Background(), writer, nil)
 		ended <- err
 	}()
 	_, err := io.ReadFull(reader, make([]byte, 10)) // it is under way
 	must(t, err)
-	if _, err := v.Backup(t.Context(), io.Discard, nil, nil); !errors.Is(err, ErrBusy) {
+	if _, err := v.Backup(t.Context(), io.Discard, nil); !errors.Is(err, ErrBusy) {
 		t.Errorf("a second one: %v", err)
 	}
 	gone := errors.New("the client is gone")
@@ -103,12 +101,12 @@ func TestOneBackupAtATime(t *testing.T) {
 	if err := <-ended; !errors.Is(err, gone) {
 		t.Errorf("%v", err)
 	}
-	if _, err := v.Backup(t.Context(), io.Discard, nil, nil); err != nil {
+	if _, err := v.Backup(t.Context(), io.Discard, nil); err != nil {
 		t.Errorf("after it: %v", err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := v.Backup(ctx, io.Discard, nil, nil); !errors.Is(err, context.Canceled) {
+	if _, err := v.Backup(ctx, io.Discard, nil); !errors.Is(err, context.Canceled) {
 		t.Errorf("cancelled: %v", err)
 	}
 }
@@ -146,25 +144,19 @@ func TestVerify(t *testing.T) {
 }
 
 // TestDamagedContainersAreNeverRestored cuts, flips, swaps, doubles and extends
-// containers, plain and encrypted.
+// containers.
 func TestDamagedContainersAreNeverRestored(t *testing.T) {
 	one, _ := pair(t, 90, 0)
-	secret, recipient, err := GenerateKey()
-	must(t, err)
-	plain, _ := one.backup(t)
-	sealed, _ := one.backup(t, recipient)
-	for name, container := range map[string][]byte{"plain": plain, "encrypted": sealed} {
-		for seed := range uint64(25) {
-			random := rand.New(rand.NewPCG(seed, 31))
-			damaged, what := damage(random, container)
-			o := one.restoration(t.TempDir())
-			o.Secrets = []string{secret}
-			if _, _, err := Restore(t.Context(), bytes.NewReader(damaged), o); err == nil {
-				t.Errorf("%s, seed %d: restored although %s", name, seed, what)
-			}
-			if names := files(t, o.DataDir); len(names) > 1 || len(names) == 1 && names[0] != "snap" {
-				t.Errorf("%s, seed %d: %v is left", name, seed, names)
-			}
+	container, _ := one.backup(t)
+	for seed := range uint64(25) {
+		random := rand.New(rand.NewPCG(seed, 31))
+		damaged, what := damage(random, container)
+		o := one.restoration(t.TempDir())
+		if _, _, err := Restore(t.Context(), bytes.NewReader(damaged), o); err == nil {
+			t.Errorf("seed %d: restored although %s", seed, what)
+		}
+		if names := files(t, o.DataDir); len(names) > 1 || len(names) == 1 && names[0] != "snap" {
+			t.Errorf("seed %d: %v is left", seed, names)
 		}
 	}
 }
@@ -186,47 +178,6 @@ func damage(random *rand.Rand, container []byte) (damaged []byte, what string) {
 		return append(append(bytes.Clone(container[:at+size]), container[at:at+size]...), container[at+size:]...), "a part is there twice"
 	}
 	return append(bytes.Clone(container[:at]), container[at+size:]...), "a part is missing"
-}
-
-func TestEncryptedBackups(t *testing.T) {
-	one, _ := pair(t, 60, 0)
-	secret, recipient, err := GenerateKey()
-	must(t, err)
-	classic, err := age.GenerateX25519Identity()
-	must(t, err)
-	plain, _ := one.backup(t)
-	for name, key := range map[string][2]string{"hybrid": {secret, recipient}, "classic": {classic.String(), classic.Recipient().String()}} {
-		t.Run(name, func(t *testing.T) {
-			sealed, made := one.backup(t, key[1])
-			if bytes.Contains(sealed, []byte(testCluster)) || bytes.Contains(sealed, []byte("bank.accounts")) {
-				t.Error("the container shows what is in it")
-			}
-			_, encrypted, err := Inspect(bytes.NewReader(sealed), nil)
-			if !encrypted || !errors.Is(err, ErrEncrypted) {
-				t.Errorf("without a key: %v", err)
-			}
-			o := one.verification()
-			o.Secrets = []string{key[0]}
-			summary, err := Verify(t.Context(), bytes.NewReader(sealed), o)
-			must(t, err)
-			if summary.SHA256 != made.SHA256 || summary.Bytes != int64(len(plain)) {
-				t.Error("another stream came out")
-			}
-			other, _, err := GenerateKey()
-			must(t, err)
-			o.Secrets = []string{other}
-			if _, err := Verify(t.Context(), bytes.NewReader(sealed), o); err == nil {
-				t.Error("another key opened it")
-			}
-			o.Secrets = []string{"AGE-SECRET-KEY-1BROKEN"}
-			if _, err := Verify(t.Context(), bytes.NewReader(sealed), o); err == nil || strings.Contains(err.Error(), "BROKEN") {
-				t.Errorf("a broken key: %v", err)
-			}
-		})
-	}
-	if _, err := one.exchange(t).Backup(t.Context(), io.Discard, []string{"nobody"}, nil); err == nil {
-		t.Error("encrypted to nobody")
-	}
 }
 
 func (a *appliance) restoration(dir string) Restoration {

@@ -86,20 +86,6 @@ func TestAPeerGivesTheCompressedStreamThatItGot(t *testing.T) {
 	}
 }
 
-func TestABackupIsCompressedBeforeItIsEncrypted(t *testing.T) {
-	one, stream := compressedSample(t, 600)
-	secret, recipient, err := GenerateKey()
-	must(t, err)
-	sealed, made := one.backup(t, recipient)
-	o := one.verification()
-	o.Newest, o.Secrets = firstCompressed, []string{secret}
-	read, err := Verify(t.Context(), bytes.NewReader(sealed), o)
-	must(t, err)
-	if read.SHA256 != made.SHA256 || len(sealed) > len(stream)+4096 {
-		t.Errorf("%d bytes became %d, and the hash %x became %x", len(stream), len(sealed), made.SHA256, read.SHA256)
-	}
-}
-
 func TestEveryCutOrFlipOfACompressedStreamIsRefused(t *testing.T) {
 	_, stream := compressedSample(t, 3)
 	for at := range stream {

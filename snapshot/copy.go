@@ -52,9 +52,6 @@ func (v *Virtual) Donate(ctx context.Context) (io.ReadCloser, int64, error) {
 // file at path is unchanged.
 func Load(ctx context.Context, from io.Reader, path string, stamp []byte, o Verification) (Summary, error) {
 	_, err := Clean(o.Dir)
-	if err == nil && len(o.Secrets) > 0 {
-		from, _, err = decrypt(from, o.Secrets)
-	}
 	if err != nil {
 		return Summary{}, err
 	}

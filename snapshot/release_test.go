@@ -60,7 +60,7 @@ func TestOnlyStreamsPastTheFirstVersionNameTheirProgram(t *testing.T) {
 		e.Close()
 		must(t, err)
 		members := split(t, stream.Bytes())[0].payload[0] & 0x1f
-		h, _, err := Inspect(&stream, nil)
+		h, err := Inspect(&stream)
 		if err != nil || h.Program != want || want == "" && members != 12 { // as b52b99c wants it
 			t.Errorf("version %d: %d members name %q: %v", version, members, h.Program, err)
 		}
@@ -73,7 +73,7 @@ func TestALegacyStreamNeedsAMigration(t *testing.T) {
 	parts := rehead(func(h *Header) { h.Clock, h.Elapsed = 0, 0 })(split(t, container))
 	parts[0].payload[0] -= 2
 	parts[0].payload = parts[0].payload[:len(parts[0].payload)-4]
-	h, _, err := Inspect(bytes.NewReader(join(parts)), nil)
+	h, err := Inspect(bytes.NewReader(join(parts)))
 	if err != nil || !h.Legacy || h.Elapsed != h.Time {
 		t.Errorf("%+v: %v", h, err)
 	}

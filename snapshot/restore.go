@@ -21,7 +21,6 @@ type Restoration struct {
 	Stamp   []byte                           // of the new data directory
 	Sums    func(*store.View) ([]Sum, error) // as in Source
 	Newest  uint32                           // state-machine version this program can run
-	Secrets []string                         // for an encrypted container
 
 	// ClusterID is that of the new cluster. Only with SameCluster it may be the
 	// one of the container, and then Epoch must be above the container's.
@@ -64,10 +63,6 @@ func restore(ctx context.Context, from io.Reader, o *Restoration) (summary Summa
 	if err := o.checkEmpty(); err != nil {
 		return summary, applied, err
 	}
-	stream, _, err := decrypt(untilDone(ctx, from), o.Secrets)
-	if err != nil {
-		return summary, applied, err
-	}
 	aside := filepath.Join(o.DataDir, asideDir)
 	if _, err := Clean(aside); err != nil {
 		return summary, applied, err
@@ -82,7 +77,7 @@ func restore(ctx context.Context, from io.Reader, o *Restoration) (summary Summa
 			return applied, err
 		},
 	}
-	if summary, err = p.build(stream); err != nil {
+	if summary, err = p.build(untilDone(ctx, from)); err != nil {
 		return summary, applied, err
 	}
 	return summary, applied, moveInto(path, filepath.Join(o.DataDir, stateFile))

@@ -14,21 +14,13 @@ var ErrSalvaged = errors.New("this is a salvaged copy of a damaged state")
 // Salvage holds the parameters for copying the state of a stopped node into a container.
 type Salvage struct {
 	Source
-	LedgerID   string
-	Recipients []string
+	LedgerID string
 }
 
 // WriteSound writes an ordinary container of a state that has passed all checks.
 func (s Salvage) WriteSound(ctx context.Context, to io.Writer, e *store.Export) error {
-	sealed, err := encrypt(to, s.Recipients)
-	if err != nil {
-		return err
-	}
-	_, err = Write(ctx, sealed, e, s.Source)
-	if err != nil {
-		return err
-	}
-	return sealed.Close()
+	_, err := Write(ctx, to, e, s.Source)
+	return err
 }
 
 // WriteDamaged writes a container with the rows that can still be read, and marks it as damaged with the given cause. The
@@ -41,17 +33,9 @@ func (s Salvage) WriteDamaged(ctx context.Context, to io.Writer, from *store.Sal
 	if err != nil {
 		return err
 	}
-	sealed, err := encrypt(to, s.Recipients)
+	w, err := newWriter(ctx, to, summary.Header.Version, unpaced)
 	if err != nil {
 		return err
 	}
-	w, err := newWriter(ctx, sealed, summary.Header.Version, unpaced)
-	if err != nil {
-		return err
-	}
-	err = w.all(func(visit func(store.Row) error) error { return from.Rows(visit, report) }, &summary)
-	if err != nil {
-		return err
-	}
-	return sealed.Close()
+	return w.all(func(visit func(store.Row) error) error { return from.Rows(visit, report) }, &summary)
 }

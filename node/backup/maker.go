@@ -33,7 +33,7 @@ const (
 
 // Source writes a container of a node's state. It returns snapshot.ErrBusy while it writes another.
 type Source interface {
-	Backup(ctx context.Context, to io.Writer, recipients []string, progress snapshot.Progress) (snapshot.Summary, error)
+	Backup(ctx context.Context, to io.Writer, progress snapshot.Progress) (snapshot.Summary, error)
 }
 
 // Observe is told of the progress of backups, for the console and the metrics. No function may be nil.
@@ -131,7 +131,7 @@ func (m *Maker) scheduledSeal() (envelope.Seal, error) {
 // copyState writes one container under a seal.
 func (m *Maker) copyState(ctx context.Context, to io.Writer, seal envelope.Seal) (summary snapshot.Summary, err error) {
 	err = seal.Write(to, func(to io.Writer) (err error) {
-		summary, err = m.Source.Backup(ctx, to, nil, m.Observe.Progress)
+		summary, err = m.Source.Backup(ctx, to, m.Observe.Progress)
 		return err
 	})
 	return summary, err

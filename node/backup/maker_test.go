@@ -19,6 +19,7 @@ import (
 	"coffer/fsm/modules"
 	"coffer/http/admin"
 	"coffer/node/datadir"
+	"coffer/node/envelope"
 	"coffer/node/offline"
 	"coffer/snapshot"
 )
@@ -101,7 +102,7 @@ func TestAFailedBackupIsNotReportedAsMade(t *testing.T) {
 	t.Parallel()
 	h := newHost(t, Plan{})
 	_, err := h.Write(t.Context(), new(bytes.Buffer), admin.BackupOrder{Recipients: []string{"no recipient"}})
-	if !errors.Is(err, snapshot.ErrRecipient) || h.made > 0 {
+	if !errors.Is(err, envelope.ErrRecipient) || h.made > 0 {
 		t.Errorf("%d backups are reported: %v", h.made, err)
 	}
 }
@@ -112,12 +113,12 @@ type busySource struct {
 	attempts int
 }
 
-func (s *busySource) Backup(ctx context.Context, to io.Writer, recipients []string, progress snapshot.Progress) (snapshot.Summary, error) {
+func (s *busySource) Backup(ctx context.Context, to io.Writer, progress snapshot.Progress) (snapshot.Summary, error) {
 	if s.attempts > 0 {
 		s.attempts--
 		return snapshot.Summary{}, snapshot.ErrBusy
 	}
-	return s.Source.Backup(ctx, to, recipients, progress)
+	return s.Source.Backup(ctx, to, progress)
 }
 
 func TestARequestedBackupWaitsForAScheduledOne(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 
 	"filippo.io/age"
 
-	"coffer/snapshot"
+	"coffer/node/envelope"
 )
 
 // Plan says when a node makes backups by itself, and which it keeps.
@@ -54,7 +54,7 @@ func (p Plan) keys() (recipients, secrets []string, err error) {
 	if len(p.Recipients) == 0 {
 		return nil, nil, nil
 	}
-	if err := snapshot.CheckEncryptionAllowed(); err != nil {
+	if err := envelope.CheckEncryptionAllowed(); err != nil {
 		return nil, nil, err
 	}
 	given, err := age.ParseRecipients(strings.NewReader(strings.Join(p.Recipients, "\n")))
@@ -64,7 +64,7 @@ func (p Plan) keys() (recipients, secrets []string, err error) {
 	if err != nil { // it may quote a secret key given by mistake
 		return nil, nil, errors.New("--backup-recipient must be a public key in age format, as printed by coffer backup key; if you give several keys, all must be of the same type")
 	}
-	generate := snapshot.GenerateKey
+	generate := envelope.GenerateKey
 	if _, classic := given[0].(*age.X25519Recipient); classic {
 		generate = generateClassicKey
 	}

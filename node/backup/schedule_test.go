@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"coffer/http/admin"
+	"coffer/node/envelope"
 	"coffer/node/offline"
 	"coffer/snapshot"
 )
@@ -41,7 +42,7 @@ func TestBackupsAreKeptByTheRule(t *testing.T) {
 }
 
 func TestBackupPlansAreChecked(t *testing.T) {
-	secret, hybrid, _ := snapshot.GenerateKey()
+	secret, hybrid, _ := envelope.GenerateKey()
 	_, classic, _ := generateClassicKey()
 	for name, plan := range map[string]Plan{
 		"no period":     {Keep: 1},

@@ -78,8 +78,8 @@ func TestAFileNamesTheDataKeyThatIsLacking(t *testing.T) {
 }
 
 func TestOnlyItsRecipientOpensAFile(t *testing.T) {
-	own, recipient, errOwn := snapshot.GenerateKey()
-	other, _, errOther := snapshot.GenerateKey()
+	own, recipient, errOwn := GenerateKey()
+	other, _, errOther := GenerateKey()
 	if err := errors.Join(errOwn, errOther); err != nil {
 		t.Fatal(err)
 	}
@@ -89,7 +89,7 @@ func TestOnlyItsRecipientOpensAFile(t *testing.T) {
 		want error
 	}{
 		"its key":      {Keys{Secrets: []string{other, own}}, nil},
-		"the data key": {Keys{Data: dataKeys(t, oldKey)}, snapshot.ErrEncrypted},
+		"the data key": {Keys{Data: dataKeys(t, oldKey)}, ErrEncrypted},
 		"another key":  {Keys{Secrets: []string{other}}, ErrWrongKey},
 		"no key":       {Keys{Secrets: []string{"AGE-SECRET-KEY-1BROKEN"}}, errNoSecretKey},
 	} {

@@ -13,7 +13,6 @@ import (
 	"filippo.io/age"
 
 	"coffer/http/api/secret"
-	"coffer/snapshot"
 )
 
 // title begins every encrypted file.
@@ -80,7 +79,7 @@ type Keys struct {
 
 // Open returns the content of a file, whichever Seal has written it. Every byte of an encrypted file that it returns is
 // authentic, but only io.EOF shows that the file is whole. A key that is lacking gives a *MissingKeyError,
-// snapshot.ErrEncrypted or ErrWrongKey. The label is valid after those errors too.
+// ErrEncrypted or ErrWrongKey. The label is valid after those errors too.
 func (k Keys) Open(from io.Reader) (io.Reader, Label, error) {
 	buffered := bufio.NewReaderSize(from, 64<<10)
 	label, err := peekLabel(buffered)
@@ -101,7 +100,7 @@ func (k Keys) Open(from io.Reader) (io.Reader, Label, error) {
 	case label.DataKey != "":
 		return nil, label, &MissingKeyError{Needed: label.DataKey, Given: k.fingerprints()}
 	case len(k.Secrets) == 0:
-		return nil, label, snapshot.ErrEncrypted
+		return nil, label, ErrEncrypted
 	}
 	return nil, label, ErrWrongKey
 }
@@ -109,13 +108,13 @@ func (k Keys) Open(from io.Reader) (io.Reader, Label, error) {
 // LacksKey reports whether an error of Open is about the keys, and so says nothing about the file.
 func LacksKey(err error) bool {
 	_, isMissing := errors.AsType[*MissingKeyError](err)
-	return isMissing || errors.Is(err, snapshot.ErrEncrypted) || errors.Is(err, ErrWrongKey) || errors.Is(err, errNoSecretKey)
+	return isMissing || errors.Is(err, ErrEncrypted) || errors.Is(err, ErrWrongKey) || errors.Is(err, errNoSecretKey)
 }
 
 var errNoSecretKey = errors.New("read the backup key: it is not a secret key made by coffer backup key or age-keygen")
 
 func (k Keys) identities() ([]age.Identity, error) {
-	err := snapshot.CheckEncryptionAllowed()
+	err := CheckEncryptionAllowed()
 	if err != nil {
 		return nil, err
 	}

@@ -11,7 +11,6 @@ import (
 	"filippo.io/age"
 
 	"coffer/http/api/secret"
-	"coffer/snapshot"
 )
 
 // Unencrypted is the Name of the zero Seal.
@@ -57,7 +56,7 @@ func (s Seal) recipients() ([]age.Recipient, error) {
 	if s.Name() == Unencrypted {
 		return nil, nil
 	}
-	err := snapshot.CheckEncryptionAllowed()
+	err := CheckEncryptionAllowed()
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +65,7 @@ func (s Seal) recipients() ([]age.Recipient, error) {
 	}
 	parsed, err := age.ParseRecipients(strings.NewReader(strings.Join(s.Recipients, "\n")))
 	if err != nil {
-		return nil, snapshot.ErrRecipient // The cause may quote a secret key that was given by mistake.
+		return nil, ErrRecipient // The cause may quote a secret key that was given by mistake.
 	}
 	return parsed, nil
 }

@@ -39,7 +39,7 @@ func archivesOf(container *os.File, keys envelope.Keys) ([]store.ArchiveFile, er
 	if err != nil {
 		return nil, err
 	}
-	return snapshot.Archives(stream, nil)
+	return snapshot.Archives(stream)
 }
 
 func listedFiles(files []store.ArchiveFile) (listed []ArchiveFile) {

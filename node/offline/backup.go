@@ -98,7 +98,7 @@ func inspectBackup(path string, keys envelope.Keys) (r BackupReport, archives []
 	var h snapshot.Header
 	stream, label, err := keys.Open(file)
 	if err == nil {
-		h, _, err = snapshot.Inspect(stream, nil)
+		h, err = snapshot.Inspect(stream)
 	}
 	if err == nil {
 		archives, _ = archivesOf(file, keys) // Whether rows are sound is for VerifyBackup.
@@ -281,7 +281,7 @@ func MakeBackupKey(path string) (recipient string, err error) {
 	if err != nil {
 		return "", fmt.Errorf("write the backup key: %w", err)
 	}
-	secret, recipient, err := snapshot.GenerateKey()
+	secret, recipient, err := envelope.GenerateKey()
 	if err == nil {
 		_, err = file.WriteString("# recipient: " + recipient + "\n" + secret + "\n")
 	}

@@ -208,9 +208,9 @@ func containerError(err error) error {
 	switch {
 	case err == nil, errors.As(err, &system), errors.Is(err, store.ErrNoArchive), errors.As(err, new(exit.Usage)), errors.Is(err, snapshot.ErrNoSpace), errors.Is(err, context.Canceled):
 		return err
-	case errors.Is(err, snapshot.ErrFIPSOnly):
+	case errors.Is(err, envelope.ErrFIPSOnly):
 		return err
-	case errors.Is(err, snapshot.ErrEncrypted):
+	case errors.Is(err, envelope.ErrEncrypted):
 		return exit.Usage{Err: fmt.Errorf("%w: give --key-file", err)}
 	case needsDataKey && len(missing.Given) == 0:
 		return exit.Usage{Err: err}

@@ -12,6 +12,7 @@ import (
 	"coffer/cluster"
 	"coffer/fsm"
 	"coffer/node/datadir"
+	"coffer/node/envelope"
 	"coffer/node/exit"
 	"coffer/node/offline"
 	"coffer/node/offsite"
@@ -104,13 +105,13 @@ func (r *repair) loadBackup(ctx context.Context, backup, path string) error {
 	}
 	defer func() { _ = file.Close() }() // It is only read.
 	stream, _, err := r.BackupKeys.Open(file)
-	if errors.Is(err, snapshot.ErrEncrypted) {
+	if errors.Is(err, envelope.ErrEncrypted) {
 		return fmt.Errorf("%w; pass the backup's secret key to coffer repair with --key-file", err)
 	}
 	if err != nil {
 		return err
 	}
-	header, _, err := snapshot.Inspect(stream, nil)
+	header, err := snapshot.Inspect(stream)
 	if err != nil {
 		return err
 	}

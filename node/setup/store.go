@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 
+	"coffer/node/envelope"
 	"coffer/node/exit"
 	"coffer/node/offsite"
 	"coffer/node/offsite/place"
-	"coffer/snapshot"
 	"coffer/store/osfile"
 )
 
@@ -17,7 +17,7 @@ func (s *site) prepareStore(ctx context.Context) error {
 	if s.OffsiteURL == "" {
 		return nil
 	}
-	if err := snapshot.CheckEncryptionAllowed(); err != nil {
+	if err := envelope.CheckEncryptionAllowed(); err != nil {
 		s.warnings = append(s.warnings, "nodes that run with this GODEBUG will copy nothing to the offsite store, because "+err.Error())
 	}
 	isUsed, err := offsite.IsUsed(ctx, s.Offsite)

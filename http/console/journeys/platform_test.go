@@ -14,7 +14,6 @@ import (
 	"coffer/node"
 	"coffer/node/envelope"
 	"coffer/node/offline"
-	"coffer/snapshot"
 )
 
 func operatorSets(b *pagetest.Bank, name, value string) {
@@ -58,7 +57,7 @@ func TestAnAuditorVerifiesAndReadsTheRecord(t *testing.T) {
 
 func backupKey(t *testing.T) (secret, recipient string) {
 	t.Helper()
-	secret, recipient, err := snapshot.GenerateKey()
+	secret, recipient, err := envelope.GenerateKey()
 	if err != nil {
 		t.Fatal(err)
 	}

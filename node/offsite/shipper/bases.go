@@ -106,7 +106,7 @@ func (s *session) makeBase(ctx context.Context, next uint64) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, state.Close()) }()
-	files, err := snapshot.Archives(state.Reader(ctx), nil)
+	files, err := snapshot.Archives(state.Reader(ctx))
 	if err != nil {
 		return err
 	}
