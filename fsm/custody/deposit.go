@@ -102,7 +102,8 @@ func (d *Deposit) lose(at store.Time) {
 
 // see takes the facts of a transfer in, which never change.
 func (d *Deposit) see(r store.Reader, o *Observation) error {
-	n, wrongAsset := networkOf(o.Network, o.Asset)
+	n, _ := NetworkAt(r, o.Network)
+	_, wrongAsset := networkOf(o.Network, o.Asset)
 	amount, wrongAmount := minor(o.Amount, "amount_native", o.Asset, ledger.Down)
 	if err := cmp.Or(wrongAsset, wrongAmount); err != nil {
 		return err

@@ -70,6 +70,7 @@ func (w *Withdrawal) attend(ctx *fsm.Context) error {
 
 func (w *Withdrawal) network() asset.Network {
 	n, _ := asset.FindNetwork(w.Terms.Network)
+	n.Confirmations = w.FinalAt()
 	return n
 }
 

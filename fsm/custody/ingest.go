@@ -47,16 +47,6 @@ type Observation struct {
 	Path          Path       `cbor:"16,keyasint,omitempty" since:"2"` // of Address, for one that a restore has lost
 }
 
-// Finalize lets the word of a chain count in place of the confirmations: what it has finalized has
-// enough of them, and anything else has at most one too few.
-func (o *Observation) Finalize(finalized bool) {
-	if n, _ := asset.FindNetwork(o.Network); finalized {
-		o.Confirmations = max(o.Confirmations, n.Confirmations)
-	} else {
-		o.Confirmations = min(o.Confirmations, n.Confirmations-1)
-	}
-}
-
 // Ingested is the result of Ingest.
 type Ingested struct {
 	Applied    bool       `cbor:"1,keyasint,omitempty"` // else it was known, or is out of date
@@ -73,7 +63,7 @@ var Ingest = fsm.Command[Observation, Ingested]{
 }
 
 func ingest(ctx *fsm.Context, o Observation) (out Ingested, err error) {
-	n, known := asset.FindNetwork(o.Network)
+	n, known := NetworkAt(ctx, o.Network)
 	switch {
 	case !isMachine(ctx.Actor):
 		return out, identity.ErrForbidden

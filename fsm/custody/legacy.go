@@ -1,6 +1,7 @@
 package custody
 
 import (
+	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -32,4 +33,15 @@ func (d Destination) legacyFault() string {
 		return ""
 	}
 	return fault
+}
+
+// legacyCountsOneEpoch reports whether 32 confirmations made a transaction on Ethereum final. That was so before version 7.
+func legacyCountsOneEpoch(r store.Reader) bool { return store.VersionOf(r) < 7 }
+
+// legacyConfirmations returns what a count of today was while legacyCountsOneEpoch.
+func legacyConfirmations[N int64 | uint64](today N) N {
+	if today == asset.EthereumFinality {
+		return 32
+	}
+	return today
 }

@@ -40,6 +40,8 @@ var Request = fsm.Command[Order, Withdrawal]{
 func request(ctx *fsm.Context, c Order) (w Withdrawal, err error) {
 	t := c.Terms
 	w = Withdrawal{ID: ctx.NewID("wd"), User: store.ID(ctx.Actor.ID), Terms: t, Fee: feeOf(ctx, t.Asset), CreatedAt: ctx.Now}
+	n, _ := NetworkAt(ctx, t.Network)
+	w.Finality = n.Confirmations
 	w.Transaction, err = w.hold(ctx, c.Unclaimed)
 	if err != nil {
 		return w, err

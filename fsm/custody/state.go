@@ -2,7 +2,11 @@
 // same for every signer; rows and commands are those of the external one, which has the keys.
 package custody
 
-import "slices"
+import (
+	"slices"
+
+	"coffer/fsm/product/virtuoz/asset"
+)
 
 // State says what is certain of a withdrawal.
 type State string
@@ -51,6 +55,8 @@ func Confirmations(chainID uint64) uint64 {
 	switch chainID {
 	case 56, 97: // BNB Smart Chain
 		return bscSafeTurns * bscTurnBlocks
+	case 1, 11155111, 560048: // Ethereum, and its test networks Sepolia and Hoodi
+		return asset.EthereumFinality
 	case 137: // Polygon
 		return 128
 	case 1337, 31337: // development chains make no blocks while idle

@@ -76,6 +76,8 @@ type Withdrawal struct {
 
 	// AskedBy is who of the staff has ordered it in the owner's place. User is then empty if the books name no owner.
 	AskedBy store.ID `cbor:"21,keyasint,omitempty" since:"5"`
+	// Finality is the network's count of confirmations at the request. Read it with FinalAt.
+	Finality int64 `cbor:"22,keyasint,omitempty" since:"7"`
 }
 
 // Filter chooses withdrawals. What is empty chooses all.

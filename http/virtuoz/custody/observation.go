@@ -125,13 +125,13 @@ func (a area) ingest(c *api.Call, in observation) (ingested, error) {
 		Type: in.Type, Network: in.Network, At: in.At.Store(), TxID: in.TxID, Output: uint64(in.Output.Value), Asset: in.Asset, Address: in.Address, Amount: in.amount,
 		Confirmations: in.Confirmations.Value, Withdrawal: in.Withdrawal, NetworkFee: in.fee, Reason: key.Seal(in.Reason), Height: uint64(in.Height.Value),
 	}
-	if in.Finalized != nil {
-		o.Finalize(*in.Finalized)
-	}
 	if in.Index.Set {
 		o.Path = custody.Path{Branch: uint32(in.Branch.Value), Index: uint32(in.Index.Value)}
 	}
 	err = c.Read(func(v *store.View) error {
+		if in.Finalized != nil {
+			o.Finalize(v, *in.Finalized)
+		}
 		if o.Epoch = fsm.RestoredEpoch(v); in.Type == custody.TransferIn {
 			to, _ := custody.FindAddress(v, in.Network, in.Address)
 			o.Parties = custody.Parties{Beneficiary: a.sealCustomer(v, key, to.Owner, store.TimeOf(c.Time())), TxID: key.Seal(in.TxID)}

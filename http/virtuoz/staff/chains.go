@@ -76,15 +76,16 @@ func depositTable(v *console.Visit) console.Table {
 		if d.Transaction != "" {
 			what = console.Link(path("transactions", d.Transaction), what)
 		}
-		table.Add(what, cmp.Or(person(v, d.User), "Nobody"), console.Hash(d.TxID), depositState(&d), v.Time(d.CreatedAt), console.Amount(d.Amount, d.Asset))
+		table.Add(what, cmp.Or(person(v, d.User), "Nobody"), console.Hash(d.TxID), depositState(v.View, &d), v.Time(d.CreatedAt), console.Amount(d.Amount, d.Asset))
 	}
 	return table
 }
 
-func depositState(d *custody.Deposit) console.HTML {
+func depositState(r store.Reader, d *custody.Deposit) console.HTML {
 	switch d.Status() {
 	case custody.Incoming:
-		return console.Text("%v confirmations", depth(d.Network, d.Confirmations))
+		n, _ := custody.NetworkAt(r, d.Network)
+		return console.Text("%v confirmations", depth(d.Confirmations, n.Confirmations))
 	case custody.Gone:
 		return console.Look("No longer on the blockchain")
 	}
@@ -92,9 +93,9 @@ func depositState(d *custody.Deposit) console.HTML {
 }
 
 // depth is a count of confirmations, and until it is final how many that takes.
-func depth(network string, confirmations int64) string {
-	if n, _ := asset.FindNetwork(network); confirmations < n.Confirmations {
-		return console.Number(confirmations) + " of " + console.Number(n.Confirmations)
+func depth(confirmations, final int64) string {
+	if confirmations < final {
+		return console.Number(confirmations) + " of " + console.Number(final)
 	}
 	return console.Number(confirmations)
 }

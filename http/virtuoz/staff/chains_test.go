@@ -18,8 +18,8 @@ func TestTheSignersWordOnFinalityDecidesInPlaceOfConfirmations(t *testing.T) {
 		}, "")
 	}
 	officer := c.enters(c.officer)
-	report(1, 90, false)
-	officer.Get(root + "/chains").Reads("31 of 32 confirmations").Lacks("Credited")
+	report(1, 120, false)
+	officer.Get(root + "/chains").Reads("95 of 96 confirmations").Lacks("Credited")
 	report(2, 3, true)
 	officer.Get(root + "/chains").Reads("Credited")
 }

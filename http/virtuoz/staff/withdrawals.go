@@ -98,7 +98,7 @@ func fillWithdrawal(v *console.Visit, w custody.Withdrawal, c *console.Card) {
 		console.F("Reason", console.Typed(cmp.Or(v.People.Text(w.Reason), console.Words(w.Cause)))),
 	}
 	if w.TxID != "" {
-		c.Facts = append(c.Facts, console.F("On the chain", console.Mono(w.TxID)), console.F("Confirmations", depth(w.Terms.Network, w.Confirmations)))
+		c.Facts = append(c.Facts, console.F("On the chain", console.Mono(w.TxID)), console.F("Confirmations", depth(w.Confirmations, w.FinalAt())))
 	}
 	if may(v, rbac.ReadCompliance) {
 		c.Facts = append(c.Facts, console.F("Travel Rule", linkTo("travel-rule", w.Transfer)))

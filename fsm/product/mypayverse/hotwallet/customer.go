@@ -110,7 +110,7 @@ func (c Customer) Finality(r store.Reader) uint64 {
 	if legacyTakesBlocksForTurns(r, c.Chain.ID) {
 		return legacyBSCConfirmations
 	}
-	return custody.Confirmations(c.Chain.ID)
+	return custody.ConfirmationsAt(r, c.Chain.ID)
 }
 
 // AwaitsFinality tells that the node names a finalized block, and that a block lies above it.

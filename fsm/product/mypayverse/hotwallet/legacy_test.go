@@ -21,6 +21,13 @@ func TestBNBSmartChainTakes15ConfirmationsBeforeVersion6(t *testing.T) {
 	}
 }
 
+func TestConfirmationsCoverEthereumsFinalityFromVersion7(t *testing.T) {
+	for version, want := range map[uint32]uint64{6: 32, 7: 96} {
+		b := bank.New(t, fsmtest.Options{Version: version})
+		b.Read(func(v *store.View) { b.Equal(hotwallet.Customer{Chain: hotwallet.Chain{ID: 1}}.Finality(v), want) })
+	}
+}
+
 func TestVersion3KeepsTheApprovalOfABlockedPayout(t *testing.T) {
 	for _, isBlockedFirst := range []bool{true, false} {
 		s := fundedShop(t, fsmtest.Options{Version: 3})

@@ -15,9 +15,13 @@ type Network struct {
 	Key           settings.Parsed[string] // from which its addresses are derived
 }
 
+// EthereumFinality is how many confirmations cover the finalization of a block on Ethereum. That takes up to three epochs
+// of 32 slots: the rest of the block's own, and two more.
+const EthereumFinality = 3 * 32
+
 // Networks lists them all.
 var Networks = []Network{
-	{"bitcoin", "BTC", 3, settings.BitcoinKey}, {"ethereum", "ETH", 32, settings.EthereumKey}, {"tron", "TRX", 20, settings.TronKey},
+	{"bitcoin", "BTC", 3, settings.BitcoinKey}, {"ethereum", "ETH", EthereumFinality, settings.EthereumKey}, {"tron", "TRX", 20, settings.TronKey},
 }
 
 // FindNetwork returns the network of a name.
