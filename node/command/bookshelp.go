@@ -47,7 +47,7 @@ The format audit has these further columns:
   - reverses: the transaction that it reverses or refunds.
   - forced: true if it was booked with force.
   - total_transactions, total_lines, total_debit, total_credit: the control totals. A transaction counts in the total of each of its currencies, and once in end.
-  - bank_statement, bank_reference, bank_date: the statement line that booked it or was matched with it. Several lines are separated by |.
+  - bank_statement, bank_reference, bank_date: the statement line that booked it or was matched with it. Several lines are separated by |, and a | of the bank's own is written \|.
     With --snapshot, they are empty for a line that was cleared before release 0.6.
 
 The source is one of these:

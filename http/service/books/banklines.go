@@ -42,6 +42,7 @@ func untracedLinesOf(r store.Reader, f *ledger.Fact) (lines []payment.Line) {
 var auditBankHeader = []string{"bank_statement", "bank_reference", "bank_date"}
 
 // bankCells returns the cells of auditBankHeader. Several lines are listed in the order of their references, the same in each cell.
+// A bar in the bank's own text gets a backslash, so that it does not read as the start of another line.
 func bankCells(lines []ledgerchain.BankLine) []string {
 	lines = slices.Clone(lines)
 	slices.SortFunc(lines, func(a, b ledgerchain.BankLine) int { return strings.Compare(a.Reference, b.Reference) })
@@ -51,6 +52,11 @@ func bankCells(lines []ledgerchain.BankLine) []string {
 		references = append(references, l.Reference)
 		dates = append(dates, l.Date)
 	}
-	cell := func(values []string) string { return api.Cell(strings.Join(values, " | ")) }
+	cell := func(values []string) string {
+		for i, value := range values {
+			values[i] = strings.ReplaceAll(value, "|", `\|`)
+		}
+		return api.Cell(strings.Join(values, " | "))
+	}
 	return []string{cell(statements), cell(references), cell(dates)}
 }

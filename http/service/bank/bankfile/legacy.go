@@ -23,6 +23,10 @@ func (b *Batch) legacyOmitsACHLevel() bool { return b.Version < 5 }
 // payouts. That is so for a batch from before version 6.
 func (b *Batch) legacyNumbersOffsetsLast() bool { return b.Version < 6 }
 
+// legacyKeepsSeparators reports whether the addenda of the batch's NACHA file may have the separators of ANSI X12. That is so for
+// a batch from before version 7.
+func (b *Batch) legacyKeepsSeparators() bool { return b.Version < 7 }
+
 // legacyInstruction is the PmtInf of a batch for which legacyIgnoresRoutes holds.
 func (b *Batch) legacyInstruction(version string) instruction {
 	sepa := b.Payouts[0].isSEPA(b.Debtor)

@@ -59,8 +59,19 @@ func (b *Batch) namesPayerInHeader(p *Payout) bool {
 	return p.ACH.Group.Payer != 0 && b.payerAsCompany(p) != ""
 }
 
-// addendaText returns the payee's text, together with what the payout's entry and inner batch have no field for.
+// withoutSeparators replaces what readers of addenda take for the end of an element or a segment of ANSI X12.
+var withoutSeparators = strings.NewReplacer("*", ".", "~", ".", `\`, ".")
+
+// addendaText returns the text of a payout's addenda. It is free text, so no customer can make it read as structured data.
 func (b *Batch) addendaText(p *Payout) string {
+	if b.legacyKeepsSeparators() {
+		return b.remittanceText(p)
+	}
+	return withoutSeparators.Replace(b.remittanceText(p))
+}
+
+// remittanceText returns the payee's text, together with what the payout's entry and inner batch have no field for.
+func (b *Batch) remittanceText(p *Payout) string {
 	text := achText(p.To.Note, longestAddenda)
 	switch {
 	case p.ACH.Group.Web:

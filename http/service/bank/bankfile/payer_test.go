@@ -194,3 +194,16 @@ func TestFurtherPayersWaitForTheNextFile(t *testing.T) {
 		t.Errorf("the file has %d entries", got)
 	}
 }
+
+func TestAddendaHaveNoSeparatorsUnlessTheBatchIsOlder(t *testing.T) {
+	shop := bob()
+	shop.Business = true
+	shop.Note = `RMR*IV*7\`
+	for version, want := range map[uint32]string{6: `FROM NANDU LI *~\: RMR*IV*7\`, 7: "FROM NANDU LI ...: RMR.IV.7."} {
+		b := numbered(usualProfile(), dollars(1, 1, onBehalfOf(payment.Payer{Name: `Nandu Li *~\`}, shop)))
+		b.Version = version
+		if got := entriesIn(t, b)[0]; !strings.HasSuffix(got, "|"+want) {
+			t.Errorf("a batch of version %d has the entry %s, want the addenda %s", version, got, want)
+		}
+	}
+}
