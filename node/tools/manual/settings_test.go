@@ -38,8 +38,13 @@ func TestTheReferenceOfSettingsIsCurrent(t *testing.T) {
 		if development := code(s.DefaultIn(newLedger, settings.Development)); development != defaults {
 			defaults += " (development: " + development + ")"
 		}
-		if s == settings.Mode.Setting {
+		switch s {
+		case settings.Mode.Setting:
 			defaults = "`production` under `serve`, `development` under `dev`"
+		case settings.StaffTasks.Setting:
+			defaults = "`1` after `coffer setup`, otherwise " + defaults
+		case settings.Surfaces.Setting:
+			defaults = "the APIs that `coffer setup` was given, otherwise empty"
 		}
 		meaning := s.Doc
 		for _, other := range s.Names() {
