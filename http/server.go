@@ -50,7 +50,7 @@ type Server struct {
 }
 
 // New makes the public handler. A surface whose secrets are missing is off, and
-// the log says why.
+// WarnOfSurfacesOff says why.
 func New(o Options) (*Server, error) {
 	s := &Server{surfaces: surfacesWith(o.Services, o.Testbed), options: o, health: Health(o.Reasons)}
 	s.sandbox = api.Settings(o.Services, func(v *store.View) bool { return settings.Sandbox.Of(v) })
@@ -62,11 +62,9 @@ func New(o Options) (*Server, error) {
 	for i := range s.surfaces {
 		surface := &s.surfaces[i]
 		surface.On = func() bool { return len(*chosen()) == 0 || slices.Contains(*chosen(), surface.Name) }
-		if surface.Off != "" {
-			o.Logger.Warn("a surface is off", "surface", surface.Name, "reason", surface.Off)
-			continue
+		if surface.Off == "" {
+			able = append(able, *surface)
 		}
-		able = append(able, *surface)
 	}
 	var err error
 	s.mux, err = api.NewMux(api.Options{
@@ -154,6 +152,16 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.browse(w, r)
 	default:
 		s.mux.ServeHTTP(w, r)
+	}
+}
+
+// WarnOfSurfacesOff logs each surface that the settings ask for, but that lacks a secret. A node calls it once it has
+// applied its settings.
+func (s *Server) WarnOfSurfacesOff() {
+	for i := range s.surfaces {
+		if surface := &s.surfaces[i]; surface.Off != "" && surface.On() {
+			s.options.Logger.Warn("a surface is off", "surface", surface.Name, "reason", surface.Off)
+		}
 	}
 }
 

@@ -91,6 +91,9 @@ func wireTestbed(n *Node) testbed.Testbed {
 // RunLocalCluster starts a local cluster of size nodes and serves until ctx ends. In an empty directory it founds the
 // cluster with one node and lets the others join. In later runs it only restarts the nodes.
 func RunLocalCluster(ctx context.Context, c Config, size int, out io.Writer) error {
+	if err := checkStoredBooks(c); err != nil {
+		return err
+	}
 	plan := dev.Cluster{
 		DataDir:     c.DataDir,
 		HTTPAddr:    c.HTTPAddr,

@@ -71,7 +71,11 @@ func (n *Node) applyEnvironment(ctx context.Context) error {
 	var changes []settings.Change
 	var version uint32
 	var recorded bool
+	var refusal error
 	err := n.Read(ctx, fsm.Linearizable, func(v *store.View) (err error) {
+		if n.environment.applied.Load() == 0 {
+			refusal = n.config.checkBooks(v)
+		}
 		own, err = n.configuration(ctx)
 		changes = n.changesOf(v, own)
 		version = store.VersionOf(v)
@@ -80,6 +84,10 @@ func (n *Node) applyEnvironment(ctx context.Context) error {
 	})
 	if err != nil {
 		return err
+	}
+	if refusal != nil {
+		n.refuseStart(refusal)
+		return refusal
 	}
 	if n.site.IsSuperseded() { // A superseded site accepts no settings, but must still start and serve reads.
 		n.environment.recorded.Store(true)

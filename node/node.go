@@ -15,6 +15,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/screening"
+	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/api/egress"
 	"coffer/http/api/personal"
@@ -195,6 +196,9 @@ func (n *Node) start(ctx context.Context) error {
 	n.background.Go(n.reload)
 	n.background.Go(n.guardDisk)
 	n.background.Go(n.watchTrialBalance)
+	if n.config.Mode == settings.Development {
+		n.beside(n.leaveProduction)
+	}
 	n.beside(n.archive.Watch)
 	n.beside(n.judge.Run)
 	n.beside(n.history.Run)
@@ -244,6 +248,7 @@ func (n *Node) logReady() {
 		n.logger.Error("an alarm is raised", "kind", alarm.Kind, "about", alarm.Node, "reason", alarm.Reason)
 	}
 	n.members.LogUpgrade()
+	n.server.api.WarnOfSurfacesOff()
 	n.logMail()
 	n.archive.WarnIfAbsent()
 	n.checkChainKeys()

@@ -263,7 +263,7 @@ func (c *Config) settingWarnings() (warnings []string) {
 		warnings = append(warnings, "COFFER_DUAL_CONTROL has no effect here, because only an operator's command can change dual control. To change it, run coffer settings set COFFER_DUAL_CONTROL "+value)
 	}
 	if c.Mode == settings.Development && c.Cluster != "" {
-		warnings = append(warnings, c.nameOf(settings.Mode.Setting)+" or NODE_ENV is development, so each start of this node switches its whole cluster to development mode. Remove the variable if the cluster is in production")
+		warnings = append(warnings, c.nameOf(settings.Mode.Setting)+" or NODE_ENV is development, so this node will not start in a cluster that is in production. Remove the variable if it belongs to one")
 	}
 	return warnings
 }

@@ -17,7 +17,7 @@ func TestTheCheckNamesWhatAStartWouldIgnoreOrFailAt(t *testing.T) {
 		return text, set
 	})
 	found := strings.Join(append(review.Mistakes, review.Lacks...), "\n")
-	for _, want := range []string{file + " is not a directory", "COFFER_DUAL_CONTROL has no effect", "switches its whole cluster to development mode"} {
+	for _, want := range []string{file + " is not a directory", "COFFER_DUAL_CONTROL has no effect", "will not start in a cluster that is in production"} {
 		if !strings.Contains(found, want) {
 			t.Errorf("%q is missing in:\n%s", want, found)
 		}

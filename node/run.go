@@ -134,10 +134,14 @@ func adviceOnSecrets(mistakes error) error {
 func (c *Config) complete(usual string, lookup func(string) (string, bool)) error {
 	var mistakes []error
 	c.Mode = usual
+	modeVariable := ""
 	for _, name := range []string{"NODE_ENV", settings.Mode.Alias(), settings.Mode.Name} {
 		if mode, ok := lookup(name); ok && mode != "" {
-			c.Mode = mode
+			c.Mode, modeVariable = mode, name
 		}
+	}
+	if err := c.checkSetupMode(usual, modeVariable); err != nil {
+		return err
 	}
 	if port, ok := lookup("PORT"); ok && port != "" && !set(lookup, "COFFER_HTTP_ADDR", "AEVION_LISTEN") && c.HTTPAddr == defaultAddress {
 		if _, err := strconv.ParseUint(port, 10, 16); err != nil {

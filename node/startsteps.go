@@ -25,6 +25,11 @@ type startStep struct {
 // list. Each of them first reads and validates the configuration with Config.complete.
 func startSteps() []startStep {
 	return []startStep{{
+		name:    "production's books stay in production",
+		start:   func(_ context.Context, n *Node) error { return checkStoredBooks(n.config) },
+		review:  needsTheState,
+		predict: func(next *nextStart, _ context.Context) error { return next.config.checkBooksIn(next.node.db) },
+	}, {
 		name:    "the data directory belongs to this node",
 		start:   openOwnDirectory,
 		review:  (*Review).tryDataDir,
@@ -105,6 +110,9 @@ func openFiles(ctx context.Context, n *Node) error {
 }
 
 func checkSecretsOfState(_ context.Context, n *Node) error {
+	if err := n.config.checkBooksIn(n.db); err != nil { // A repair may have brought books that the first step could not read.
+		return err
+	}
 	hasPeers := n.config.Cluster != ""
 	return errors.Join(keystore.CheckSalts(n.db, n.salts), n.keys.CheckOwnFiles(hasPeers))
 }

@@ -97,8 +97,10 @@ func (c Configuration) Differs(r store.Reader, s *Setting) bool {
 
 // Undoes reports whether the next start of the node will overwrite the current value of a setting with a different one. A
 // start cannot change a setting that dual control guards, or one that is fixed, as the closing of a ledger fixes Timezone.
+// Nor can it make a change that CheckProduction refuses.
 func (c Configuration) Undoes(r store.Reader, s *Setting) bool {
 	text, _ := c.Text(s.Name)
-	_, fixed := s.fixedAgainst(r, Change{Name: s.Name, Text: text})
-	return c.Differs(r, s) && !s.Same(text, s.Text(r)) && !fixed && !guarded(r, s)
+	change := Change{Name: s.Name, Text: text}
+	_, fixed := s.fixedAgainst(r, change)
+	return c.Differs(r, s) && !s.Same(text, s.Text(r)) && !fixed && !guarded(r, s) && CheckProduction(r, change) == nil
 }

@@ -110,6 +110,16 @@ func legacyTakesFewerValues(version uint32, s *Setting) bool {
 // legacyOmitsNodesChanges reports whether the audit log lacks what a node's environment changes. That was so before version 3.
 func legacyOmitsNodesChanges(ctx *fsm.Context) bool { return ctx.Version < 3 }
 
+// legacyRecordsNoConfigurations reports whether the state lacks the nodes' configurations. That was so before version 3.
+func legacyRecordsNoConfigurations(r store.Reader) bool { return store.VersionOf(r) < 3 }
+
+// legacyLeavesProduction reports whether any books could enter development mode or become a sandbox. That was so before
+// version 7.
+func legacyLeavesProduction(ctx *fsm.Context) bool { return ctx.Version < 7 }
+
+// legacyPublishesChain reports whether everybody could read the length of the hash chain. That was so before version 7.
+func legacyPublishesChain(r store.Reader) bool { return store.VersionOf(r) < 7 }
+
 // legacyTakesAnyDepth reports whether an operator could set an extended public key of any depth. That was so before
 // version 2, and before version 7 if LegacyRequireAccountKey was off after the same changes.
 func legacyTakesAnyDepth(ctx *fsm.Context, changes []Change) bool {

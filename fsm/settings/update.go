@@ -89,9 +89,16 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 		}
 		differs := change.differs(ctx)
 		by, fixed := setting.fixedAgainst(ctx, change)
-		if differs && ctx.Actor.Kind == fsm.Node && (fixed || guarded(ctx, setting)) {
+		var unsafe error
+		if !legacyLeavesProduction(ctx) {
+			unsafe = CheckProduction(ctx, change)
+		}
+		if differs && ctx.Actor.Kind == fsm.Node && (fixed || unsafe != nil || guarded(ctx, setting)) {
 			updated.Kept = append(updated.Kept, change.Name)
 			continue
+		}
+		if unsafe != nil && ctx.Actor.Kind != fsm.Node {
+			return Updated{}, unsafe
 		}
 		if fixed {
 			return Updated{}, ErrInvalid.With(fsm.Text("name", change.Name), fsm.Text("reason", "is fixed by "+by))

@@ -28,7 +28,7 @@ const (
 )
 
 // Mode is development or production; defaults of others depend on it.
-var Mode = oneOf("AEVION_ENV", Development, Development, "development or production; production gives other settings their strict defaults", Development, Production)
+var Mode = oneOf("AEVION_ENV", Development, Development, "development or production; production gives other settings their strict defaults, and books that began in production stay there", Development, Production)
 
 const maxCount = 1 << 50
 
@@ -37,7 +37,7 @@ const maxCount = 1 << 50
 const leastKept = 10 * store.Minute
 
 // Sandbox makes an appliance a test installation: payments settle without any money.
-var Sandbox = boolean("COFFER_SANDBOX", true, false, "payments settle without real money; in production this makes the installation a test system")
+var Sandbox = boolean("COFFER_SANDBOX", true, false, "payments settle without real money; in production this makes a test system, and can be switched on only before the first entry")
 
 // FourEyes lets nobody decide alone what moves the money of others.
 var FourEyes = boolean("AEVION_FOUR_EYES", false, true, "dual control for staff: a second person must approve when an administrator moves money")
@@ -71,6 +71,16 @@ var StripeLiveOnly = legacyOnlyIfBegunAt(2, DefaultSince(7, "0", "1", Since(2, b
 // PrivateLedger closes what AEVION's public routes tell of payments.
 var PrivateLedger = legacyOnlyIfBegunAt(2, DefaultSince(7, "0", "1", Since(2, boolean("AEVION_PRIVATE_LEDGER", false, false,
 	"only the parties to a payment and staff with a financial role can read its amount and time; otherwise everybody can, with the parties hidden"))))
+
+// PublicChain lets strangers follow the hash chain. Ask ChainIsPublic for its effect.
+var PublicChain = Since(7, boolean("COFFER_PUBLIC_CHAIN", true, false,
+	"everybody can read the checkpoints, hashes and proofs of the hash chain, and with them the number of entries; otherwise that needs a key or a token"))
+
+// ChainIsPublic reports whether the length and the hashes of the hash chain need no credential. Where everybody may list the
+// entries, there is nothing left to hide.
+func ChainIsPublic(r store.Reader) bool {
+	return legacyPublishesChain(r) || PublicChain.Of(r) || !PrivateLedger.Of(r)
+}
 
 // ScreeningThreshold is the lowest score that is a hit on a sanctions list.
 var ScreeningThreshold = Since(3, integer("COFFER_SCREENING_THRESHOLD", 85, 50, 100,
@@ -250,6 +260,7 @@ var dangers = []struct {
 	{BankAccount.Setting, "customers send their deposits to this bank account, so a wrong value diverts their money"},
 	{StripeLiveOnly.Setting, "payments with test cards would be credited as real money"},
 	{PrivateLedger.Setting, "everybody could read the amount and time of each payment"},
+	{PublicChain.Setting, "everybody could count the entries at any moment"},
 	{StaffEntries.Setting, "any user could write entries that look like deposits into the hash chain"},
 	{Registration.Setting, "strangers could open accounts"},
 	{StaffTasks.Setting, "accountants could move money, and screening officers could remove entries from sanctions lists"},

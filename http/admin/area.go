@@ -233,7 +233,7 @@ func (a *area) update(c *api.Call, in Update) (Updated, error) {
 		command.Changes = append(command.Changes, change)
 	}
 	if err := c.Read(func(v *store.View) error {
-		return cmp.Or(modules.CheckRates(v, command.Changes), payment.CheckSettings(v, command.Changes))
+		return cmp.Or(settings.CheckProduction(v, command.Changes...), modules.CheckRates(v, command.Changes), payment.CheckSettings(v, command.Changes))
 	}); err != nil {
 		return Updated{}, err
 	}

@@ -27,6 +27,7 @@ func (u upgrade) notices() []Notice {
 		u.unresumedRestores(), u.payoutAddresses(), u.importsByScripts(), u.keysForLines(),
 		u.qashStaff(), u.vaultsPayStaff(), u.depositAddresses(), u.virtuOZStaff(), u.myPayVerseFactors(), u.myPayVerseGrants(),
 		u.unknownFields(),
+		u.formerDevelopment(),
 	)
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/service/chainlog"
 )
 
 const (
@@ -70,8 +71,10 @@ var moneyWalk = api.Walk{Module: "qpaynet", Health: "/api/qpaynet/health", Locke
 }, requestChecks, payoutChecks, webhookChecks, []api.Check{reconcileCheck}), Credential: []string{"WEBHOOK_URL"}, CredentialIsOptional: true}
 
 var chainWalk = api.Walk{Module: "veilnetx-ledger", Health: "/api/veilnetx-ledger/health", Checks: []api.Check{
-	{Step: api.Step{Say: "read the head of the hash chain", Method: "GET", Path: "/api/veilnetx-ledger/chain/head", Keep: "HEIGHT", Member: "height"}},
-	{Want: "valid=true", Step: api.Step{Say: "verify the chain", Method: "GET", Path: "/api/veilnetx-ledger/chain/verify"}},
+	{Optional: true, Excuses: []string{chainlog.ErrUnpublished.Code}, Step: api.Step{Say: "read the head of the hash chain", Method: "GET",
+		Path: "/api/veilnetx-ledger/chain/head", Keep: "HEIGHT", Member: "height"}},
+	{Optional: true, Needs: "HEIGHT", Want: "valid=true", Step: api.Step{Say: "verify the chain", Method: "GET", Path: "/api/veilnetx-ledger/chain/verify"}},
+	{Optional: true, InPlaceOf: "HEIGHT", Want: "valid=true", Step: api.Step{Say: "verify the chain", Method: "GET", Path: "/api/veilnetx-ledger/chain/verify", As: payer}},
 	{Fresh: true, Declined: "only staff can append entries", Step: api.Step{Say: "append an entry", Method: "POST", Path: "/api/veilnetx-ledger/entries", As: payer,
 		Body: `{"module":"external","kind":"transfer","fromIdentifier":"smoke","amountCents":1}`, Keep: "NOTE", Member: "id"}},
 	{Fresh: true, Want: "integrity=ok", Step: api.Step{Say: "read it", Method: "GET", Path: "/api/veilnetx-ledger/entries/$NOTE", As: payer}},

@@ -45,7 +45,8 @@ type Auth struct {
 	optional bool
 	missing  string // see Saying
 	refusals fsm.Rejections
-	heeded   string // the scheme of a public route that Call.Presented reads
+	heeded   []string // the schemes of a public route that Call.Presented reads
+	scope    string   // that an API key needs to be heeded
 }
 
 // The policies most routes have.
@@ -60,7 +61,7 @@ var (
 	BearerOptional = Auth{schemes: []string{"bearerAuth"}, declared: true, optional: true}
 	// PublicOrBearer routes are Public, so no token is refused, but their handlers may ask
 	// Call.Presented whose it is.
-	PublicOrBearer = Auth{declared: true, heeded: "bearerAuth"}
+	PublicOrBearer = Auth{declared: true, heeded: []string{"bearerAuth"}}
 )
 
 // Require makes a policy: one of the schemes. The first one that the request
@@ -70,6 +71,11 @@ func Require(schemes ...string) Auth {
 		panic("api: Require names no scheme; say Public")
 	}
 	return Auth{schemes: slices.Clone(schemes), declared: true}
+}
+
+// PublicOr is PublicOrBearer for other schemes. An API key counts only if it has the scope.
+func PublicOr(scope string, schemes ...string) Auth {
+	return Auth{declared: true, heeded: slices.Clone(schemes), scope: scope}
 }
 
 // Saying is the policy with a code of its own for requests without a credential.
@@ -106,21 +112,26 @@ func (a Auth) Public() bool { return a.declared && len(a.schemes) == 0 }
 // Optional tells that anybody may call, but a credential counts.
 func (a Auth) Optional() bool { return a.optional }
 
-// Heeded names the scheme whose credential counts on a public route; it is empty for none.
-func (a Auth) Heeded() string { return a.heeded }
+// Heeded names the schemes whose credentials count on a public route.
+func (a Auth) Heeded() []string { return slices.Clone(a.heeded) }
 
-// Presented is who asks, also on a PublicOrBearer route: there it is the user whose session
-// holds in the view, or else nobody.
+// Presented is who asks, also on a PublicOrBearer or PublicOr route: there it is the user or the key
+// whose credential holds in the view, or else nobody.
 func (c *Call) Presented(v *store.View) fsm.Actor {
-	if c.target.Spec.Auth.heeded == "" {
-		return c.actor
+	policy := c.target.Spec.Auth
+	for _, scheme := range c.target.schemes {
+		if !slices.Contains(policy.heeded, scheme.Name) {
+			continue
+		}
+		who, err := scheme.Identify(c.request)
+		who.Tenant = cmp.Or(who.Tenant, c.actor.Tenant)
+		route := c.target.Route
+		route.Spec.Scope = policy.scope
+		if err == nil && (who.Kind == fsm.User || who.Kind == fsm.Key) && c.mux.options.Authorise(v, &who, &route) == nil {
+			return who
+		}
 	}
-	who, refused := c.identify()
-	who.Tenant = cmp.Or(who.Tenant, c.actor.Tenant)
-	if refused != nil || who.Kind != fsm.User || c.mux.options.Authorise(v, &who, &c.target.Route) != nil {
-		return c.actor
-	}
-	return who
+	return c.actor
 }
 
 // admitsNobody tells that a request without any credential is answered.

@@ -62,6 +62,8 @@ type Check struct {
 	Optional bool
 	// Needs names a value that an earlier step keeps, or a word of the walk's Credential. Without it the step is not made.
 	Needs string
+	// InPlaceOf names a value that an earlier step keeps. The step is made only without it.
+	InPlaceOf string
 	// Excuses are the codes of refusals that skip the step, because a setting or a limit may cause them.
 	Excuses []string
 	// Awaited repeats the step for a few seconds until its answer has what Want says.

@@ -31,6 +31,8 @@ type reply struct {
 	status   int
 	replayed bool
 	body     []byte
+
+	cacheControl string
 }
 
 // do makes one call. An error means that there is no answer.
@@ -57,7 +59,7 @@ func (c *client) do(method, path, token, key string, body []byte) (reply, error)
 	if err := errors.Join(err, response.Body.Close()); err != nil {
 		return reply{}, err
 	}
-	return reply{response.StatusCode, response.Header.Get("Idempotent-Replayed") == "true", answer}, nil
+	return reply{response.StatusCode, response.Header.Get("Idempotent-Replayed") == "true", answer, response.Header.Get("Cache-Control")}, nil
 }
 
 // must makes a call that has to succeed and decodes its answer.

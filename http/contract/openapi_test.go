@@ -240,8 +240,8 @@ func checkInventory(t *testing.T, surface *api.Surface, document *openapi3.T) {
 
 // needed are the schemes of a route, each with those that come with it.
 func needed(surface *api.Surface, route api.Route) (names []string) {
-	if heeded := route.Spec.Auth.Heeded(); heeded != "" {
-		return []string{heeded}
+	if heeded := route.Spec.Auth.Heeded(); len(heeded) > 0 {
+		return heeded
 	}
 	for _, name := range route.Spec.Auth.Schemes() {
 		names = append(names, name)

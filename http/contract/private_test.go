@@ -19,6 +19,7 @@ type paidLedger struct {
 	*testing.T
 	*client
 	node             *node.Node
+	dir              string
 	ann, bob, eve    apiUser // who has paid, who was paid, and a stranger
 	transfer         struct{ LedgerEntryID, TransactionID, CreatedAt string }
 	wallet, campaign string
@@ -35,8 +36,9 @@ func newPaidLedger(t *testing.T, private string) *paidLedger {
 	if private != "" {
 		environment[settings.PrivateLedger.Name] = private
 	}
-	n := startAPI(t, environment)
-	l := &paidLedger{T: t, client: newClient(n.URL()), node: n, ann: signUp(t, n, "ann"), bob: signUp(t, n, "bob"), eve: signUp(t, n, "eve")}
+	dir := t.TempDir()
+	n := startAPIIn(t, dir, environment)
+	l := &paidLedger{T: t, client: newClient(n.URL()), node: n, dir: dir, ann: signUp(t, n, "ann"), bob: signUp(t, n, "bob"), eve: signUp(t, n, "eve")}
 	t.Cleanup(l.close)
 	l.wallet = openWallet(t, l.client, l.ann.token, "first")
 	must[any](t, l.client, "POST", "/api/qpaynet/deposit", l.ann.token, fmt.Sprintf(`{"walletId":%q,"amountKzt":7654321}`, l.wallet))
@@ -48,7 +50,7 @@ func newPaidLedger(t *testing.T, private string) *paidLedger {
 	}
 	l.transfer = must[struct{ LedgerEntryID, TransactionID, CreatedAt string }](t, l.client, "POST", "/api/qpaynet/transfer", l.ann.token,
 		fmt.Sprintf(`{"fromWalletId":%q,"toWalletId":%q,"amountKzt":918273}`, l.wallet, openWallet(t, l.client, l.bob.token, "till")))
-	l.expect(http.StatusOK, "/api/veilnetx-ledger/checkpoint?wait=true", "")
+	l.expect(http.StatusOK, "/api/veilnetx-ledger/checkpoint?wait=true", l.ann.token)
 	return l
 }
 
@@ -81,7 +83,7 @@ var pathParameter = regexp.MustCompile(`\{[^}]+\}`)
 // leaks asks every GET of every API that needs no credential, with each id that a stranger could
 // have, and returns the routes that tell an amount, or the id or the time of the transfer.
 func (l *paidLedger) leaks() (routes []string) {
-	head := must[struct{ Hash string }](l.T, l.client, "GET", "/api/veilnetx-ledger/head", "", "")
+	head := must[struct{ Hash string }](l.T, l.client, "GET", "/api/veilnetx-ledger/head", l.ann.token, "")
 	known := []string{l.transfer.LedgerEntryID, l.wallet, l.campaign, l.ann.id, "entries/000.p/4", "0/000.p/4"}
 	telling := []string{l.transfer.LedgerEntryID, l.transfer.TransactionID, l.transfer.CreatedAt}
 	for _, surface := range declaredSurfaces() {
@@ -125,7 +127,7 @@ func TestANewProductionLedgerShowsStrangersNoPayment(t *testing.T) {
 		}
 	}
 	for _, path := range []string{"checkpoint", "tile/0/000.p/4", "consistency?old=1&new=4", "chain/verify"} {
-		l.expect(http.StatusOK, "/api/veilnetx-ledger/"+path, "")
+		l.expect(http.StatusOK, "/api/veilnetx-ledger/"+path, l.eve.token)
 	}
 }
 
@@ -157,7 +159,7 @@ func TestPartiesAndStaffReadAPrivateLedger(t *testing.T) {
 		l.expect(http.StatusOK, chain+"entries?actorUserId="+party.id, party.token)
 		l.expect(http.StatusForbidden, chain+"entries", party.token)
 	}
-	l.expect(http.StatusOK, chain+"entries/"+l.transfer.TransactionID+"/proof", "")
+	l.expect(http.StatusOK, chain+"entries/"+l.transfer.TransactionID+"/proof", l.eve.token)
 	l.expect(http.StatusForbidden, chain+"entries?actorUserId="+l.ann.id, l.eve.token)
 	l.expect(http.StatusOK, "/api/ztide/leaderboard", l.staff(identity.ZTideAdmin).token)
 	for role, status := range map[string]int{

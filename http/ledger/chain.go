@@ -1,13 +1,14 @@
 package ledger
 
 import (
+	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/http/service/chainlog"
 )
 
 const snapshotScheme = "snapshotToken"
 
-// chainPart returns the route group that serves the checkpoint and its proofs to everybody, and snapshots to auditors. All APIs
+// chainPart returns the route group that serves the checkpoint and its proofs, and snapshots to auditors. All APIs
 // share one hash chain, so these routes are served even when COFFER_SURFACES switches the ledger API off.
 func chainPart(s api.Services) api.Area {
 	operations := map[string]string{
@@ -15,7 +16,7 @@ func chainPart(s api.Services) api.Area {
 	}
 	a := part("chain")
 	a.AlwaysOn = true
-	a.Routes = chainlog.Routes(s, chainlog.Strangers)
+	a.Routes = chainlog.Routes(s, chainlog.Strangers(api.PublicOr(book.Read, scheme, snapshotScheme)))
 	for i := range a.Routes {
 		a.Routes[i].Spec.Operation = operations[a.Routes[i].Pattern]
 	}

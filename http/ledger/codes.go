@@ -61,7 +61,7 @@ var codes = api.Codes{
 	"entry_not_found":        {Message: "The hash chain has no such entry. Check the id or the index."},
 	"tile_not_found":         {Message: "The hash chain's Merkle tree has no such tile. Check the path against the size in the latest checkpoint."},
 	"tree_not_found":         {Message: "The hash chain has not reached this size. Use a size no larger than that of the latest checkpoint."},
-	"ledger_private":         {Message: "The content of this ledger's hash chain entries is private; only their hashes are public. To get a receipt, give the id of the transaction."},
+	"ledger_private":         {Message: "The content of this ledger's hash chain entries is private. To get a receipt, give the id of the transaction."},
 	"checkpoint_pending":     {Message: "No signed checkpoint covers the entry yet, or too few witnesses (outside cosigners) have signed that checkpoint. Try again shortly."},
 	"too_many_subscriptions": {Code: "too_many_webhooks", Message: "The ledger already has the maximum number of webhooks. Delete one first."},
 	"history_not_indexed":    {Message: "The transaction history is being indexed, after an upgrade or a change of the time zone. Try again later."},

@@ -93,7 +93,7 @@ var tags = []openapi.Tag{
 	{Name: "books", Description: "Trial balance, financial statements, journal, closed periods and the proofs of their balances"},
 	{Name: "screening", Description: "Parties and payees that are checked against sanctions lists, and the cases that follow"},
 	{Name: "bank", Description: "The bank accounts that coffer payment bind has given a ledger, with their lines, payouts and reconciliation"},
-	{Name: "chain", Description: "The signed checkpoint of the installation's hash chain and its proofs, which need no key, and an auditor's snapshot"},
+	{Name: "chain", Description: "The signed checkpoint of the installation's hash chain and its proofs, and an auditor's snapshot"},
 	{Name: "documents", Description: "This document, and the health of the API"},
 }
 

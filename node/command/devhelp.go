@@ -2,7 +2,7 @@ package command
 
 // Help describes a development node, --try, the sample company and the tour's bank.
 func (*devCommand) Help() string {
-	return `A development node generates its own secrets, serves plain HTTP on loopback, and simulates the bank.
+	return `A development node generates its own secrets, serves plain HTTP on loopback, and simulates the bank. It never opens the books of production, or a configuration of coffer setup.
 
 The flag --try creates what the first calls of an API need, such as a partner, a verified user and an account with test money. It works
 on any development directory, and keeps the credentials in the folder secrets there. A later start prints the same ones with

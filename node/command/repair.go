@@ -21,7 +21,7 @@ type repairCommand struct {
 func (r *repairCommand) Run(ctx context.Context, build Build, from *sources) error {
 	mode := operator.Production
 	dir := datadir.DataDir{Path: r.DataDir}
-	if dir.Has(filepath.Join(datadir.SecretsDir, "data.key")) {
+	if r.SetupDir == "" && dir.Has(filepath.Join(datadir.SecretsDir, "data.key")) {
 		mode = operator.Development // Only coffer dev keeps its secrets in the directory.
 	}
 	err := from.complete(&r.Config, mode)

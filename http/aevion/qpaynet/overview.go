@@ -20,7 +20,7 @@ func (a *Area) overviewRoutes() []api.Route {
 	return []api.Route{
 		api.Get("/me/dashboard", a.dashboard, api.Spec{Summary: "Aggregated snapshot", Auth: api.Bearer}),
 		api.Get("/stats", a.stats, wire.Private(api.Spec{Summary: "Public aggregates", Read: fsm.Stale})),
-		api.Get("/health", a.health, api.Spec{Summary: "Liveness, storage, wallet count", Auth: api.Public, Read: fsm.Stale}),
+		api.Get("/health", a.health, api.Spec{Summary: "Liveness, storage, wallet count", Auth: api.PublicOrBearer, Read: fsm.Stale}),
 	}
 }
 
@@ -176,7 +176,7 @@ func (a *Area) stats(c *api.Call, _ api.Empty) (out statsResponse, err error) {
 
 type healthResponse struct {
 	wire.ModuleHealth
-	Wallets    int64     `json:"wallets"`
+	Wallets    *int64    `json:"wallets,omitzero" nullable:"false" doc:"In production only for staff who see money, unless COFFER_PUBLIC_CHAIN is on"`
 	Pool       *struct{} `json:"pool"`
 	Encryption string    `json:"encryption"`
 	Stuck      int64     `json:"stuckWebhookDeliveries"`
@@ -185,7 +185,9 @@ type healthResponse struct {
 func (a *Area) health(c *api.Call, _ api.Empty) (out healthResponse, err error) {
 	out.Encryption = "enabled" // no node starts without a key
 	out.ModuleHealth, err = wire.Alive(c, "qpaynet", func(v *store.View) error {
-		out.Wallets = wallet.StatsOf(v, c.Actor().Tenant).Active
+		if wire.SeesCounts(c, v) {
+			out.Wallets = new(wallet.StatsOf(v, c.Actor().Tenant).Active)
+		}
 		out.Stuck = outbox.CountsOf(v, c.Actor().Tenant).Dead
 		return nil
 	})

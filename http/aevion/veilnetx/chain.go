@@ -13,12 +13,12 @@ func (a *Area) chainRoutes() []api.Route {
 	return []api.Route{
 		a.headRoute("/chain/head", "getChainHead"),
 		a.headRoute("/head", "getHead"),
-		api.Get("/chain/verify", a.verify, api.Spec{
+		api.Get("/chain/verify", a.verify, chainlog.Guarded(api.Spec{
 			Summary: "Verify the chain",
 			Description: "Recomputes all entries while that takes less than a second, else the latest full background scan " +
 				"plus everything after it; from and to verify a stretch of at most 65,536 entries.",
-			Auth: api.Public,
-		}),
+			Auth: api.PublicOrBearer,
+		})),
 		chainlog.SnapshotRoute(a.Export, api.Bearer),
 		a.statsRoute("/stats", "getLedgerStats"),
 		a.healthRoute("/health", "getLedgerHealth"),
@@ -46,7 +46,7 @@ func headFor(c *api.Call, v *store.View) (ledger.Head, error) {
 }
 
 func (a *Area) headRoute(pattern, operation string) api.Route {
-	return api.Get(pattern, a.head, api.Spec{Summary: "Current head", Description: lastEntryNote, Operation: operation, Auth: api.PublicOrBearer})
+	return api.Get(pattern, a.head, chainlog.Guarded(api.Spec{Summary: "Current head", Description: lastEntryNote, Operation: operation, Auth: api.PublicOrBearer}))
 }
 
 func (a *Area) statsRoute(pattern, operation string) api.Route {
@@ -69,7 +69,7 @@ type headResponse struct {
 }
 
 func (a *Area) head(c *api.Call, _ api.Empty) (out headResponse, err error) {
-	err = c.Read(func(v *store.View) error {
+	err = chainlog.Read(c, func(v *store.View) error {
 		h, err := headFor(c, v)
 		if err != nil {
 			return err

@@ -144,8 +144,9 @@ func (a *Area) entries(c *api.Call, in entriesRequest) (out entriesResponse, err
 	wanted := filter{kind: in.Kind, module: in.Module, since: in.Since.First(api.UTC), until: in.Until.Last(api.UTC), actor: in.ActorUserID}
 	wanted.identifier, wanted.salts = in.FromIdentifier, a.ChainKeys
 	err = c.Read(func(v *store.View) error {
-		owned := in.ActorUserID != "" || in.FromIdentifier != "" // source keeps such a list to its owner
-		if !owned && !chainlog.IsAnnouncement(in.Kind) && !wire.SeesPayments(c, v) {
+		owned := in.ActorUserID != "" || in.FromIdentifier != ""                  // source keeps such a list to its owner
+		announced := chainlog.IsAnnouncement(in.Kind) && chainlog.SeesChain(c, v) // a cursor tells the length of the chain
+		if !owned && !announced && !wire.SeesPayments(c, v) {
 			return wire.ErrPrivate
 		}
 		source, err := a.source(v, c.Actor(), &in, &wanted)

@@ -14,7 +14,9 @@ import (
 
 // logRoutes serve the Merkle log. Users of AEVION see more of it than strangers.
 func (a *Area) logRoutes() []api.Route {
-	return chainlog.Routes(a.Services, chainlog.Readers{SeesAll: wire.SeesPayments, Concerns: a.concerns, MayOpen: a.mayOpen, Declare: declareReaders})
+	return chainlog.Routes(a.Services, chainlog.Readers{
+		Credential: api.PublicOrBearer, SeesAll: wire.SeesPayments, Concerns: a.concerns, MayOpen: a.mayOpen, Declare: declareReaders,
+	})
 }
 
 func declareReaders(spec api.Spec, hasContent bool) api.Spec {

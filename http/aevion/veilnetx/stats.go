@@ -4,6 +4,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/service/chainlog"
 	"coffer/store"
 )
 
@@ -74,14 +75,17 @@ func (a *Area) stats(c *api.Call, _ api.Empty) (out statsResponse, err error) {
 type healthResponse struct {
 	wire.ModuleHealth
 	LastEntryAt api.Time `json:"lastEntryAt" nullable:"true"`
-	Height      uint64   `json:"height"`
+	Height      *uint64  `json:"height,omitzero" nullable:"false" doc:"In production only with a token, unless COFFER_PUBLIC_CHAIN is on"`
 }
 
 func (a *Area) health(c *api.Call, _ api.Empty) (out healthResponse, err error) {
 	broken := false
 	out.ModuleHealth, err = wire.Alive(c, "veilnetx-ledger", func(v *store.View) error {
 		h, err := headFor(c, v)
-		out.LastEntryAt, out.Height = api.Time(h.At), h.Height
+		out.LastEntryAt = api.Time(h.At)
+		if chainlog.SeesChain(c, v) {
+			out.Height = &h.Height
+		}
 		if scan, ok := ledger.LatestScan(v); ok && !scan.OK {
 			broken = true
 		}

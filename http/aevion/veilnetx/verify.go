@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/service/chainlog"
 	"coffer/store"
 )
 
@@ -60,6 +61,9 @@ const wholeAtOnce = ledger.ScanTail
 const stretch = 65_536
 
 func (a *Area) verify(c *api.Call, in verifyRequest) (verifyResponse, error) {
+	if err := chainlog.Read(c, wire.Readable); err != nil { // before it shares the result of another caller
+		return verifyResponse{}, err
+	}
 	if in.From == 0 && in.To == 0 {
 		return a.verifications.share(func() (verifyResponse, error) { return a.verifyWhole(c) })
 	}

@@ -17,6 +17,12 @@ func SeesPayments(c *api.Call, v *store.View) bool {
 	return !settings.PrivateLedger.Of(v) || identity.Holds(v, c.Presented(v), identity.MoneyAdmin, identity.Accountant, identity.Auditor)
 }
 
+// SeesCounts reports whether the caller may learn how many wallets and users there are. Anybody can register, so a
+// customer's token is not enough.
+func SeesCounts(c *api.Call, v *store.View) bool {
+	return settings.ChainIsPublic(v) || SeesPayments(c, v)
+}
+
 // ReadPayments is Call.Read for those who pass SeesPayments. All others get ErrPrivate.
 func ReadPayments(c *api.Call, read func(*store.View) error) error {
 	return c.Read(func(v *store.View) error {

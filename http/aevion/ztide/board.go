@@ -21,7 +21,7 @@ func (a *Area) boardRoutes() []api.Route {
 		api.Get("/leaderboard", a.leaderboard, wire.Private(api.Spec{Summary: "Top scores", Description: readers, Codes: []string{api.CodeInvalidCursor}})),
 		api.Get("/rank/{userId}", a.rank, wire.Private(api.Spec{Summary: "Public rank and score of a user", Description: readers})),
 		api.Get("/stats", a.stats, wire.Private(api.Spec{Summary: "Distribution", Description: readers})),
-		api.Get("/health", a.health, api.Spec{Summary: "Liveness and ranked-user count", Auth: api.Public, Read: fsm.Stale}),
+		api.Get("/health", a.health, api.Spec{Summary: "Liveness and ranked-user count", Auth: api.PublicOrBearer, Read: fsm.Stale}),
 	}
 }
 
@@ -215,12 +215,14 @@ func (a *Area) rank(c *api.Call, in rankRequest) (out rankResponse, err error) {
 
 type healthResponse struct {
 	wire.ModuleHealth
-	RankedUsers int64 `json:"rankedUsers"`
+	RankedUsers *int64 `json:"rankedUsers,omitzero" nullable:"false" doc:"In production only for staff who see money, unless COFFER_PUBLIC_CHAIN is on"`
 }
 
 func (a *Area) health(c *api.Call, _ api.Empty) (out healthResponse, err error) {
 	out.ModuleHealth, err = wire.Alive(c, "ztide", func(v *store.View) error {
-		out.RankedUsers = reputation.TotalsOf(v, c.Actor().Tenant).Users
+		if wire.SeesCounts(c, v) {
+			out.RankedUsers = new(reputation.TotalsOf(v, c.Actor().Tenant).Users)
+		}
 		return nil
 	})
 	return out, err

@@ -43,10 +43,11 @@ func (d *document) add(area *api.Area, route api.Route, path string) error {
 	if route.Spec.Auth.Optional() {
 		o.Security = append(o.Security, map[string][]string{}) // none will do
 	}
-	if scheme := route.Spec.Auth.Heeded(); scheme != "" {
-		o.Security = append(o.Security, map[string][]string{}, d.requirement(scheme))
+	heeded := route.Spec.Auth.Heeded()
+	if len(heeded) > 0 {
+		o.Security = append(o.Security, map[string][]string{})
 	}
-	for _, scheme := range route.Spec.Auth.Schemes() {
+	for _, scheme := range append(heeded, route.Spec.Auth.Schemes()...) {
 		o.Security = append(o.Security, d.requirement(scheme))
 	}
 	if len(o.Security) == 0 {

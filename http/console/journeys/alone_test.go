@@ -25,7 +25,7 @@ var apiNames = map[string]struct{ name, path string }{
 }
 
 func openAlone(t *testing.T, surface string) *pagetest.Bank {
-	return pagetest.OpenProduction(t, "COFFER_SURFACES", surface, "COFFER_CHECKPOINT_INTERVAL", "10ms",
+	return pagetest.OpenProduction(t, "COFFER_SURFACES", surface, "COFFER_PUBLIC_CHAIN", "1", "COFFER_CHECKPOINT_INTERVAL", "10ms",
 		"COFFER_LOG_KEY", strings.Repeat("l", 32), "COFFER_SNAPSHOT_KEY", strings.Repeat("s", 32), "COFFER_CHAIN_KEY", strings.Repeat("c1", 32),
 		"VAULTSPAY_CLIENT_ID", "first-app", "VAULTSPAY_CLIENT_SECRET", strings.Repeat("v", 32))
 }

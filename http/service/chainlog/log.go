@@ -29,34 +29,41 @@ const (
 // logRoutes serve the Merkle log in the formats of C2SP.
 func (a *log) logRoutes() []api.Route {
 	text := []string{"text/plain"}
-	return []api.Route{
+	routes := []api.Route{
 		api.Get("/checkpoint", a.checkpoint, api.Spec{
 			Summary: "The latest signed tree head", Description: "C2SP tlog-checkpoint, with the cosignatures that have arrived.",
-			Auth: api.Public, Media: text, Rejections: fsm.Rejections{errPending},
+			Auth: a.Credential, Media: text, Rejections: fsm.Rejections{errPending},
 		}),
 		api.Get("/tile/{path...}", a.tile, a.Declare(api.Spec{
-			Summary: "A tile of hashes or entries", Description: "C2SP tlog-tiles, such as 0/x001/234, 1/000.p/7 or entries/000. Tiles of hashes are always public.", Operation: "getTile",
+			Summary: "A tile of hashes or entries", Description: "C2SP tlog-tiles, such as 0/x001/234, 1/000.p/7 or entries/000.", Operation: "getTile",
 			Media: []string{mediaBytes}, Rejections: fsm.Rejections{errTile}, NotFound: errTile,
 		}, false)),
 		api.Get("/consistency", a.consistency, api.Spec{
 			Summary: "Proof that one tree extends another", Description: "The hashes of RFC 6962, one in base64 on each line.",
-			Auth: api.Public, Media: text, Rejections: fsm.Rejections{errTree},
+			Auth: a.Credential, Media: text, Rejections: fsm.Rejections{errTree},
 		}),
 		api.Get("/entries/{id}/proof", a.receipt, a.Declare(api.Spec{
 			Summary: "Receipt of an entry", Media: text, Rejections: fsm.Rejections{ErrNoEntry, errPending}, NotFound: ErrNoEntry,
 			Description: "C2SP tlog-proof.",
 		}, true)),
 	}
+	for i := range routes {
+		routes[i].Spec = Guarded(routes[i].Spec)
+	}
+	return routes
 }
 
 func (a *log) tilesOf(v *store.View) ledgerchain.StoredTiles {
 	return ledgerchain.StoredTiles{State: v, Cache: &a.tiles}
 }
 
-// cached answers what a view gives. Refusals are never cached: the tree grows.
+// cached answers what a view gives. Refusals are never cached: the tree grows. Nor is what needs a credential.
 func cached(c *api.Call, media, control string, read func(*store.View) ([]byte, error)) (api.Content, error) {
 	out := api.Content{Media: media}
-	err := c.Read(func(v *store.View) (err error) {
+	err := Read(c, func(v *store.View) (err error) {
+		if !settings.ChainIsPublic(v) {
+			control = "no-store"
+		}
 		out.Body, err = read(v)
 		return err
 	})
@@ -69,7 +76,7 @@ func cached(c *api.Call, media, control string, read func(*store.View) ([]byte, 
 func (a *log) checkpoint(c *api.Call, in coverage) (api.Content, error) {
 	var size uint64
 	if in.Wait {
-		if err := c.Read(func(v *store.View) error { size = ledgerchain.Size(v); return nil }); err != nil {
+		if err := Read(c, func(v *store.View) error { size = ledgerchain.Size(v); return nil }); err != nil {
 			return api.Content{}, err
 		}
 		a.awaitCoverage(c, in, size)

@@ -18,6 +18,8 @@ var (
 
 // Readers says who may see more than hashes.
 type Readers struct {
+	// Credential is the policy of the routes that show only hashes. It admits everybody, and heeds what opens a private chain.
+	Credential api.Auth
 	// SeesAll admits a caller to the kind and time of every entry.
 	SeesAll func(*api.Call, *store.View) bool
 	// Concerns admits a caller to the kind and time of one entry. Whoever knows the id of its transaction needs neither.
@@ -28,17 +30,20 @@ type Readers struct {
 	Declare func(spec api.Spec, hasContent bool) api.Spec
 }
 
-// Strangers are readers of whom nothing is known. They get hashes, announcements, and the receipt
-// of a transaction whose id they have, without its content.
-var Strangers = Readers{
-	SeesAll:  func(*api.Call, *store.View) bool { return false },
-	Concerns: func(_ *store.View, _ fsm.Actor, f *ledger.Fact) bool { return IsAnnouncement(f.Kind) },
-	MayOpen:  func(*store.View, fsm.Actor, *ledger.Fact) bool { return false },
-	Declare: func(spec api.Spec, _ bool) api.Spec {
-		spec.Auth = api.Public
-		spec.Rejections = spec.Rejections.And(ErrPrivate)
-		return spec
-	},
+// Strangers are readers of whom nothing is known but that they have a credential, if the chain needs one. They get hashes,
+// announcements, and the receipt of a transaction whose id they have, without its content.
+func Strangers(credential api.Auth) Readers {
+	return Readers{
+		Credential: credential,
+		SeesAll:    func(*api.Call, *store.View) bool { return false },
+		Concerns:   func(_ *store.View, _ fsm.Actor, f *ledger.Fact) bool { return IsAnnouncement(f.Kind) },
+		MayOpen:    func(*store.View, fsm.Actor, *ledger.Fact) bool { return false },
+		Declare: func(spec api.Spec, _ bool) api.Spec {
+			spec.Auth = credential
+			spec.Rejections = spec.Rejections.And(ErrPrivate)
+			return spec
+		},
+	}
 }
 
 type log struct {

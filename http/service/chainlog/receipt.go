@@ -60,7 +60,7 @@ type receiptRequest struct {
 func (a *log) receipt(c *api.Call, in receiptRequest) (api.Content, error) {
 	if in.Wait {
 		var size uint64
-		err := c.Read(func(v *store.View) error {
+		err := Read(c, func(v *store.View) error {
 			f, err := factOf(v, in.ID)
 			size = f.Entry.Index + 1
 			return err
@@ -83,7 +83,7 @@ func (a *log) receiptIn(c *api.Call, v *store.View, in receiptRequest) ([]byte, 
 	if err != nil {
 		return nil, err
 	}
-	// The id of an entry follows from the public tiles of hashes. That of a transaction is known
+	// The id of an entry follows from the tiles of hashes. That of a transaction is known
 	// only to its parties, who on other APIs have no token of AEVION.
 	if in.ID == f.ID && !a.SeesAll(c, v) && !a.Concerns(v, c.Actor(), &f) {
 		return nil, ErrPrivate

@@ -16,10 +16,16 @@ import (
 // wallets.
 var fullOperations = benchmark{
 	id: "P43", verb: "archive", empty: true, served: true, measure: measureOperations,
-	environment: slices.Concat(issuerEnvironment, []string{"COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1", "COFFER_PPROF=true"}),
+	environment: slices.Concat(issuerEnvironment, []string{"COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1", "COFFER_PPROF=true", inDevelopment}),
 }
 
+const inDevelopment = "COFFER_MODE=development"
+
 func measureOperations(ctx context.Context, b *bank) (figures []figure, err error) {
+	forCards, err := credentialForCards(ctx, b)
+	if err != nil {
+		return nil, err
+	}
 	ctx, cancel := context.WithCancel(ctx) // This ends the watch on the node's memory.
 	defer cancel()
 	wallets := b.Wallets
@@ -28,9 +34,10 @@ func measureOperations(ctx context.Context, b *bank) (figures []figure, err erro
 		return nil, err
 	}
 	b.Wallets = wallets
+	cardLatency := func(ctx context.Context) ([]figure, error) { return l.cardLatency(ctx, forCards) }
 	// The steps with a fixed duration come last, because a faster build books more in them. Each start also begins a scrub.
 	for _, step := range []func(context.Context) ([]figure, error){
-		l.storedBytes, l.postingRates, l.readRates, l.idleBackup, l.rateBesideBackups, l.bareRate, l.applyingTime, l.cardLatency, l.readyAfterKills,
+		l.storedBytes, l.postingRates, l.readRates, l.idleBackup, l.rateBesideBackups, l.bareRate, l.applyingTime, cardLatency, l.readyAfterKills,
 	} {
 		more, err := step(ctx)
 		if err != nil {
@@ -68,11 +75,7 @@ func (w *work) rate(what string) []figure {
 }
 
 // cardLatency adds the wallets and cards of P15 to the node, and measures them beside transfers.
-func (l *fullLedger) cardLatency(ctx context.Context) ([]figure, error) {
-	forCards, err := l.credentialForCards(ctx)
-	if err != nil {
-		return nil, err
-	}
+func (l *fullLedger) cardLatency(ctx context.Context, forCards credential) ([]figure, error) {
 	if err := l.open(ctx, l.Wallets); err != nil {
 		return nil, err
 	}
@@ -87,20 +90,22 @@ func (l *fullLedger) cardLatency(ctx context.Context) ([]figure, error) {
 	return figures, app.checkHolds(ctx)
 }
 
-// credentialForCards leaves production for a moment, in which a new credential needs no approval of staff.
-func (l *fullLedger) credentialForCards(ctx context.Context) (credential, error) {
-	setMode := func(mode string) error {
-		_, err := l.execute(ctx, "settings", "set", "--data-dir", l.nodes[0].dir, "COFFER_MODE", mode)
-		return err
-	}
-	if err := setMode("development"); err != nil {
-		return credential{}, err
-	}
-	created, err := newCredential(ctx, l.bank)
+// credentialForCards uses the node's first start, in development, where a new credential needs no approval of staff. It then
+// restarts the node in production.
+func credentialForCards(ctx context.Context, b *bank) (credential, error) {
+	created, err := newCredential(ctx, b)
 	if err != nil {
 		return credential{}, err
 	}
-	return created, setMode("production")
+	n := b.nodes[0]
+	if err := n.stop(); err != nil {
+		return credential{}, err
+	}
+	b.environment = slices.DeleteFunc(slices.Clone(b.environment), func(variable string) bool { return variable == inDevelopment })
+	if err := b.start(n); err != nil {
+		return credential{}, err
+	}
+	return created, n.ready(ctx)
 }
 
 func (l *fullLedger) readyAfterKills(ctx context.Context) ([]figure, error) {

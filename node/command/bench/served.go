@@ -65,6 +65,7 @@ func (c *cluster) prepareServe() error {
 		n.address = tlsScheme + n.address
 		n.flags = []string{"--tls-cert", certFile, "--tls-key", keyFile}
 	}
+	c.environment = append(c.environment, "COFFER_PUBLIC_CHAIN=1") // The benchmarks ask for its height without a token.
 	for _, secret := range []string{"AUTH_JWT_SECRET", "VEILNETX_SALT", "COFFER_DATA_KEY"} {
 		c.environment = append(c.environment, secret+"="+rand.Text()+rand.Text())
 	}

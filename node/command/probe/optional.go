@@ -26,6 +26,9 @@ func (t *trial) checkOptional(ctx context.Context, w *api.Walk, m *Module, c api
 		}
 		return true // Otherwise an earlier step was skipped, and has said why.
 	}
+	if c.InPlaceOf != "" && t.kept.has(c.InPlaceOf) {
+		return true
+	}
 	if c.Fresh && !t.fresh() {
 		t.smoke.skip(m, c.Say, "it is made only on a test installation, with accounts that the test registers")
 		return true

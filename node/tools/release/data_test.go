@@ -3,6 +3,7 @@
 package release
 
 import (
+	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -53,6 +54,10 @@ func (p program) compareAndVerify(s *server, dir string, answers []exchange) {
 	p.t.Helper()
 	rig.Eventually(p.t, "the new indexes are filled", func() bool {
 		return !strings.Contains(string(p.run("cluster", "status", "--data-dir", dir)), "being built")
+	})
+	rig.Eventually(p.t, "COFFER_PUBLIC_CHAIN has taken effect", func() bool {
+		status, _, _ := s.try(call{Request: "GET /api/veilnetx-ledger/chain/head"})
+		return status != http.StatusForbidden
 	})
 	for _, e := range answers {
 		if size, isSigned := e.Answer["checkpointSize"]; isSigned {

@@ -68,4 +68,9 @@ var requestDifferences = []difference{
 }
 
 // apiDifferences concern the OpenAPI documents.
-var apiDifferences []difference
+var apiDifferences = []difference{
+	{
+		`GET \S*/health: response-property-became-optional: .*(wallets|rankedUsers|height)`,
+		"in production, these counts need a token unless the operator publishes the chain",
+	},
+}

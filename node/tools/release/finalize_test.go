@@ -79,7 +79,10 @@ func TestTheVariableOfANewSettingTakesEffectBeforeTheNodeIsReady(t *testing.T) {
 func TestDevFinalizesByItself(t *testing.T) {
 	t.Parallel()
 	p, dir := stoppedNode(t)
-	s := p.with("AEVION_ENV=development").start("dev", dir)
+	s := p.startUnserved(dir)
+	p.run("settings", "set", "COFFER_MODE", "development") // These books began in development, and were then served.
+	s.stop()
+	s = p.with("AEVION_ENV=development").start("dev", dir)
 	if got := string(p.run("cluster", "finalize-upgrade")); !strings.HasSuffix(got, "is in force already\n") {
 		t.Errorf("finalizing says %q", got)
 	}

@@ -39,6 +39,7 @@ const archiveFixture = "archive.tar.gz"
 // and with a copy of its archive.
 func programFor(t *testing.T, folder string) program {
 	p := program{t: t, environment: readLines(t, filepath.Join(folder, "environment.txt"))}
+	p = p.with("COFFER_PUBLIC_CHAIN=1") // The recorded calls read the head of the chain without a token.
 	if filepath.Base(folder) == "b52b99c" {
 		// Its answers show strangers the neighbors of an entry and the newest entry. From version 7 on, an operator must choose that.
 		p = p.with("COFFER_PRIVATE_LEDGER=0")

@@ -18,6 +18,7 @@ func TestCasesAndTheirStopsStillStand(t *testing.T) {
 		})
 		n.expectDecisions()
 		n.expectNewHit()
+		n.program.run("settings", "set", "COFFER_MODE", "development") // These books began in development.
 		n.stop()
 		n.clearOpenCase()
 		n.program.run("verify", "--data-dir", n.dir)

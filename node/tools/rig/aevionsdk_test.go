@@ -53,7 +53,7 @@ func serveForSDK(t *testing.T, p *Project) *Node {
 	c := newCluster(t)
 	c.production = true
 	c.setEnv(service, "AUTH_JWT_SECRET=token-key-of-the-node-that-the-sdk-calls", "VEILNETX_SALT=chain-salt-of-the-node-that-the-sdk-calls",
-		"COFFER_DATA_KEY=data-key-of-the-node-that-the-sdk-calls", "COFFER_SURFACES=aevion", "COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1",
+		"COFFER_DATA_KEY=data-key-of-the-node-that-the-sdk-calls", "COFFER_SURFACES=aevion", "COFFER_SANDBOX=1", "COFFER_PUBLIC_CHAIN=1", "QPAYNET_STUB_DEPOSIT=1",
 		"AEVION_ADMIN_REQUIRE_MFA=0", "AEVION_WEBHOOK_ALLOW_PRIVATE=1", "ZTIDE_PUBLIC_SCORES=live",
 		"QPAYNET_ADMIN_EMAILS=ada@example.org", "QGOOD_ADMIN_EMAILS=ada@example.org", "QCHAINGOV_ADMIN_EMAILS=ada@example.org")
 	n := c.add(0, nil)

@@ -58,7 +58,8 @@ func foundByPrevious(t *testing.T, _ uint64) *Cluster {
 	c := newCluster(t)
 	c.production, c.program = true, previousProgram(t)
 	c.setEnv("AUTH_JWT_SECRET=token-key-of-the-cluster-of-two-releases", "VEILNETX_SALT=chain-salt-of-the-cluster-of-two-releases",
-		"COFFER_DATA_KEY=data-key-of-the-cluster-of-two-releases", "COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1")
+		"COFFER_DATA_KEY=data-key-of-the-cluster-of-two-releases", "COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1",
+		"COFFER_PRIVATE_LEDGER=0") // The load reads the head of the chain without a token, also at the moment of finalizing.
 	first := c.add(0, mixedFlags)
 	mustRunProgram(t, c.program, "init", "--data-dir", first.Dir)
 	first.Start()

@@ -28,7 +28,7 @@ func newSingle(t *testing.T) *single {
 	c := newCluster(t)
 	c.production = true
 	c.setEnv("AUTH_JWT_SECRET=token-key-of-a-single-node-with-a-bad-disk", "VEILNETX_SALT=chain-salt-of-a-single-node-with-a-bad-disk",
-		"COFFER_DATA_KEY=data-key-of-a-single-node-with-a-bad-disk", "COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1")
+		"COFFER_DATA_KEY=data-key-of-a-single-node-with-a-bad-disk", "COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1", "COFFER_PUBLIC_CHAIN=1")
 	n := c.add(0, nil)
 	n.Port = ""
 	n.known = ""

@@ -72,7 +72,7 @@ var rateLimits = []string{
 func (w *world) openSite() {
 	w.variables = map[string]string{
 		"AUTH_JWT_SECRET": "the-key-of-the-tokens-of-the-simulated-year", "COFFER_LOG_KEY": "the-key-of-the-checkpoints-of-the-simulated-year",
-		"COFFER_SNAPSHOT_KEY": "the-key-of-the-exports-of-the-simulated-year",
+		"COFFER_SNAPSHOT_KEY": "the-key-of-the-exports-of-the-simulated-year", "COFFER_PUBLIC_CHAIN": "1",
 	}
 	for _, name := range rateLimits {
 		w.variables[name] = "0"

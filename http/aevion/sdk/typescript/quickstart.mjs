@@ -10,7 +10,7 @@ for (const name of ["qpaynet", "qmaskcard", "veilnetxLedger", "ztide", "qchaingo
 // 2. List the charity campaigns.
 console.log("campaigns", (await client.qgood.listCampaigns()).total);
 // 3. Read the head of the hash chain.
-console.log("height", (await client.veilnetxLedger.chainHead()).height);
+console.log("height", (await user.veilnetxLedger.chainHead()).height);
 // 4. See who has the best reputation. A private ledger, as in production, shows that only to staff.
 try {
   console.log("leaders", (await user.ztide.leaderboard(10)).leaderboard.length);
