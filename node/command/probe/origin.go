@@ -20,6 +20,7 @@ var refusalForms = [][]string{
 	// AEVION.
 	{"error=auth_required", "message"},
 	{"error=not_admin", "message"},
+	{"error=chain_private", "message"},
 	{"error=not_found", "message=There is no such object."},
 	{"error=rate_limit_exceeded", "message=Too many requests; try again later."},
 	// Qash.
