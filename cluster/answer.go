@@ -115,6 +115,8 @@ func (c *Cluster) answer(ctx context.Context, peer string, f frame) *frame {
 		return replyTo(c.answerOpinion(ctx, f.body))
 	case askReport:
 		return replyTo(c.answerReport(ctx))
+	case askKeyNeeds:
+		return replyTo(c.answerKeyNeeds(ctx))
 	case askHistory:
 		return replyTo(c.answerHistory(f.body))
 	case askCertificate:

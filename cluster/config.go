@@ -73,6 +73,8 @@ type Config struct {
 	ProveEpoch func() (epoch uint64, proof []byte)
 	// Report answers a member's AskReport. Optional.
 	Report func(ctx context.Context) ([]byte, error)
+	// KeyNeeds answers a member's AskKeyNeeds. Optional.
+	KeyNeeds func(ctx context.Context) ([]byte, error)
 	// History answers AskHistory. Question and answer are JSON. Optional.
 	History func(question []byte) ([]byte, error)
 	// Donate returns a copy of the state for a damaged member, and its length. See StateRequest for fresh. Optional.

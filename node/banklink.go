@@ -18,7 +18,7 @@ func (n *Node) linkMachine() banklink.Machine {
 		return string(text), err
 	}
 	ownDir := func(tenant string) string { return dev.LinkDirOf(n.config.DataDir, tenant) }
-	return banklink.Machine{Dir: n.config.LinkDir, DataDir: n.config.DataDir, OwnDir: ownDir, Secret: secret, Gate: n.gate}
+	return banklink.Machine{Dir: n.config.LinkDir, DataDir: n.config.DataDir, OwnDir: ownDir, Secret: secret, Gate: n.gate, DataKeys: n.given}
 }
 
 // bankLinks returns the leader's task that runs the bank links. It ignores the task's Retry, because each link paces its own

@@ -56,7 +56,7 @@ type Config struct {
 	MaxMemory   int64         `name:"max-memory" env:"COFFER_MAX_MEMORY" type:"size" default:"768MiB" help:"Soft limit of the node's heap memory, capped at half of the memory of the container or the machine. 0 is no limit."`
 
 	ArchiveDir string `name:"archive-dir" env:"COFFER_ARCHIVE_DIR" placeholder:"DIR" help:"Directory in which coffer archive writes old history, and from which the node reads it."`
-	LinkDir    string `name:"link-dir" env:"COFFER_LINK_DIR" placeholder:"DIR" help:"Directory in which bank connections keep the files that they send and receive. All nodes should share it."`
+	LinkDir    string `name:"link-dir" env:"COFFER_LINK_DIR" placeholder:"DIR" help:"Directory in which bank connections keep encrypted copies of the files that they send and receive. All nodes should share it."`
 
 	SetupDir string `name:"setup-dir" env:"COFFER_SETUP_DIR" placeholder:"DIR" help:"Directory of the configuration bundle that coffer setup wrote for this machine. If it is set, starting the node never initializes a new cluster, and the node joins its cluster automatically if the bundle has a join token."`
 

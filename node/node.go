@@ -33,6 +33,7 @@ import (
 	"coffer/node/dev"
 	"coffer/node/exit"
 	"coffer/node/history"
+	"coffer/node/keyneeds"
 	"coffer/node/keyring"
 	"coffer/node/logging"
 	"coffer/node/membership"
@@ -88,6 +89,7 @@ type Node struct {
 	history   history.Keeper
 	exclusion membership.ExclusionWatch
 	checkup   *checkup
+	keyNeeds  *keyneeds.Survey
 	barrier   *unserved.Barrier
 
 	invitation *console.Invitation // of a developer; nil in production
@@ -208,6 +210,7 @@ func (n *Node) start(ctx context.Context) error {
 	n.watchCredentials()
 	if !n.gate.Rehearsal {
 		n.beside(n.backups.RunSchedule)
+		n.beside(n.keyNeeds.Renewer.Run)
 	}
 	n.background.Go(n.keepSamples)
 	n.background.Go(n.followNames)

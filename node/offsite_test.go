@@ -377,6 +377,7 @@ func TestANewDataKeyOpensTheStoreOnceALeaderHasHadBoth(t *testing.T) {
 	s.payShipped()
 	_, err = offline.VerifyOffsite(t.Context(), flags)
 	noError(t, err)
+	eventually(t, "the end of all needs for the old key", func() bool { return len(needsOf(t, s.dir).Needs) == 0 })
 }
 
 func TestArchivedRowsLeaveOnlyWhenTheStoreHasTheirFile(t *testing.T) {

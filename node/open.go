@@ -102,6 +102,7 @@ func (n *Node) openCluster() error {
 	n.wireSite()
 	n.wireExclusionWatch()
 	n.checkup = newCheckup(n)
+	n.keyNeeds = newKeySurvey(n)
 	register := membership.Register{NodeID: n.dir.Identity.NodeID, Latest: n.db.Latest}
 	n.boot = n.dir.Identity.Boots + 1
 	observe := n.metrics.cluster()
@@ -132,6 +133,7 @@ func (n *Node) openCluster() error {
 		Donate:       donor{n}.donate,
 		ProveEpoch:   n.exclusion.ProveEpoch,
 		Report:       n.checkup.answer,
+		KeyNeeds:     n.keyNeeds.Answer,
 		History:      history.CopyOf(n.db).Answer,
 		HoldLog:      n.site.HoldsLog,
 		Shipped:      n.site.ShippedForPeers(),

@@ -62,7 +62,7 @@ func (n *Node) openServer() error {
 	}
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
 		Reader: n, Deps: admin.Deps{Proposer: n.site.Acknowledger(n), Personal: n.personal, Tokens: tokens, AuditKeys: n.keys.PublicAuditKeys, NewestSalt: n.keys.NewestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiveForOperators(), Status: n.status, Cluster: members{n.members}, User: userOf, Describe: n.describe, Logger: n.logger,
-			InvitationLink: n.office.InvitationLink, Overview: n.overview, Examine: n.checkup.cluster, Configuration: n.configuration, Screener: n.screener, Link: n.linkMachine(),
+			InvitationLink: n.office.InvitationLink, Overview: n.overview, Examine: n.checkup.cluster, Configuration: n.configuration, Screener: n.screener, Link: n.linkMachine(), KeyNeeds: n.keyNeeds.Cluster,
 			Services: api.Services{Proposer: n.site.Acknowledger(n), Reader: n, Preview: n.machine.Preview, Watch: n.machine.Watch, Stopping: n.stopping, Pseudonym: n.salt.Pseudonym, Ignored: &n.ignored}}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
 	})

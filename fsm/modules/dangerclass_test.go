@@ -69,7 +69,7 @@ var takesTwo = map[string]guarded{
 // onFiles are those that change the files of a node and not the cluster, so that no approval can hold them back.
 // The manual says how to keep them from one person.
 var onFiles = []string{
-	"backup restore", "backup follow", "cert authority drop", "cert authority trust", "cert authority use", "dev", "init", "join", "recover", "repair", "serve",
+	"backup restore", "backup follow", "cert authority drop", "cert authority trust", "cert authority use", "dev", "init", "join", "keys destroy", "recover", "repair", "serve",
 }
 
 // takesOne lists, by the reason why one operator is enough, those that have no danger.
@@ -78,7 +78,7 @@ var takesOne = map[string][]string{
 		"alarm list", "approval list", "approval show", "archive list", "audit export", "audit list", "audit policy", "backup create", "backup inspect", "backup key",
 		"backup salvage", "backup status", "backup verify", "books balance-sheet", "books income-statement", "books journal", "books periods", "books proof",
 		"books safeguarding", "books statement", "books trial-balance", "check", "cluster members", "cluster status", "config check", "keys list",
-		"client", "ledger export", "ledger key list", "ledger list", "ledger webhook list", "payment accounts", "payment left-out", "payment link status", "payment statements", "payment waiting", "report", "roles",
+		"client", "ledger export", "ledger key list", "ledger list", "ledger webhook list", "payment accounts", "payment left-out", "payment link show", "payment link status", "payment statements", "payment waiting", "report", "roles",
 		"risk export", "risk score", "risk status", "risk train",
 		"screening backtest", "screening case list", "screening case show", "screening check", "screening customers", "screening files", "screening proof",
 		"screening status", "completion", "settings get", "settings list", "status", "token list", "user list", "user show", "verify balance", "verify consistency", "verify node",
@@ -97,7 +97,7 @@ var takesOne = map[string][]string{
 	"it keeps the cluster running, and changes no rule": {
 		"backup init", "cert renew", "cluster finalize-upgrade", "cluster transfer", "compact", "keys rotate", "upgrade",
 	},
-	"it makes a key that counts only once it is put in use": {"audit make-keys", "cert authority new", "keys wrap", "setup"},
+	"it makes a key that counts only once it is put in use": {"audit make-keys", "cert authority new", "keys add", "keys save", "keys wrap", "setup"},
 	"it is a client, with the rights of any other": {
 		"bench", "smoke", "watch", "witness checkpoint", "witness cosign", "witness follow", "witness init", "witness serve",
 	},

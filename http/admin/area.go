@@ -52,6 +52,8 @@ type Deps struct {
 	Overview func(ctx context.Context) NodeOverview
 	// Examine asks the members what speaks against "All is well", and what they add to the checklist.
 	Examine func(ctx context.Context, members []Member) ([]Finding, []Todo)
+	// KeyNeeds asks the members and the offsite store what still needs a retired data key.
+	KeyNeeds func(ctx context.Context) (KeyNeeds, error)
 	// User names the user behind a connection as the system knows them; may be nil.
 	User func(ctx context.Context) string
 	// Describe shows the input of a command as JSON.

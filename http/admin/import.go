@@ -12,7 +12,6 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/service/bank/bankimport"
-	"coffer/http/service/bank/statement"
 )
 
 type importRequest struct {
@@ -47,7 +46,7 @@ func (a *area) take(c *api.Call, in importRequest, file io.Reader, progress func
 	}
 	importer := bankimport.Importer{Reader: a.Personal.Reader, Proposer: a.Proposer, Personal: a.Personal, Screener: a.Screener}
 	return importer.Import(c.Context, bankimport.Request{ // the call itself has a deadline
-		Origin: c.Origin(), Tenant: in.Tenant, Reach: in.reach(), File: file, Columns: in.Columns, Progress: progress,
+		Origin: c.Origin(), Tenant: in.Tenant, Reach: in.reach(), File: bankimport.ContentOf(file, a.Personal), Columns: in.Columns, Progress: progress,
 	})
 }
 
@@ -69,7 +68,7 @@ func (a *area) uploadRoute() api.Route {
 		return upload{a, importRequest{tenantOf: tenantOf{query.Get("tenant")}, Columns: query.Get("columns"), OnlyMain: query.Get("onlyMain") == "true"}, r.Body}, nil
 	}, api.Spec{
 		Summary: "Import a file of any size, with progress", Auth: api.Require(operator), Hidden: true,
-		BodyLimit: statement.MaxBytes + 1, Rejections: bankimport.Rejections.And(holderRejections...), Words: outcomeCodes,
+		BodyLimit: maxCopyBytes, Rejections: bankimport.Rejections.And(holderRejections...), Words: outcomeCodes,
 	})
 }
 

@@ -14,6 +14,7 @@ func (a *area) keyRoutes() []api.Route {
 	auth := api.Require(operator)
 	return []api.Route{
 		api.Get("/keys", a.keys, api.Spec{Summary: "Keys that wrap the data keys of people, the one in use last", Auth: auth}),
+		a.keyNeedsRoute(),
 		api.Post("/keys/rotate", a.rotateKeys, api.Spec{
 			Summary: "Put the newest key of this node in use", Auth: auth, Rejections: identity.UseKeyVersion.Rejects.And(errKeyMissing),
 		}),

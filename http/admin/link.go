@@ -29,6 +29,7 @@ var linkCodes = api.Codes{
 	link.ErrNotWaiting.Code: {Message: "The bank connection has no held or refused file with this SHA-256. To see its files, run coffer payment link status."},
 	errLinkDown.Code:        {Message: "The bank connection has failed to"},
 	errLinkNotReady.Code:    {Message: "This node cannot use the bank connection:"},
+	errUnreadableCopy.Code:  {Status: http.StatusUnprocessableEntity, Message: "The file cannot be read:"},
 	errUnknownBatch.Code:    {Message: "The bank may have received payout batches that the ledger has no record of. Make sure that no other cluster is sending payouts. Then, to record each of these payout files as sent, run coffer payment resume FILE."},
 }
 
@@ -47,6 +48,7 @@ func (a *area) linkRoutes() []api.Route {
 		api.Get("/link/run", a.linkRun, spec("Whether the leader has done that", fsm.Rejections{link.ErrStopped, errLinkDown})),
 		api.Post("/link/accept", a.acceptFile, spec("Allow the import of a file that is held", link.Accept.Rejects)),
 		api.Post("/link/dismiss", a.dismissFile, spec("End the wait of a file that is held or refused", link.Dismiss.Rejects)),
+		a.openCopyRoute(),
 		api.Post("/link/resend", a.resendBatch, spec("Send a batch once more", link.Resend.Rejects)),
 	}
 }

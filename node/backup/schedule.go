@@ -37,6 +37,7 @@ type backupSchedule struct {
 	awaitsDir bool
 	// sealName is that of the last run. A new data key, or the finalizing that brings encryption, makes a backup due.
 	sealName string
+	rotation string // the last one that had finished before a run
 }
 
 func (m *Maker) newSchedule() *backupSchedule {
@@ -86,7 +87,8 @@ func (s *backupSchedule) step(ctx context.Context, now time.Time) {
 	period := now.Truncate(s.plan.Every)
 	isMended := s.awaitsDir && s.maker.CheckDir(s.plan.Dir) == nil
 	seal, _ := s.maker.scheduledSeal() // The error is returned again below.
-	isDone := period.Equal(s.period) && now.Before(s.next) && !isMended && seal.Name() == s.sealName
+	rotation := s.maker.lastRotation()
+	isDone := period.Equal(s.period) && now.Before(s.next) && !isMended && seal.Name() == s.sealName && rotation == s.rotation
 	if isDone || !s.current(ctx) {
 		return
 	}
@@ -97,6 +99,7 @@ func (s *backupSchedule) step(ctx context.Context, now time.Time) {
 	if ctx.Err() != nil || errors.Is(err, snapshot.ErrBusy) {
 		return
 	}
+	s.rotation = rotation
 	s.period, s.next, s.sealName = period, period.Add(s.plan.Every), seal.Name()
 	if err != nil {
 		s.next = now.Add(min(backupRetry, s.next.Sub(now)))
@@ -120,7 +123,7 @@ func (s *backupSchedule) current(ctx context.Context) bool {
 	return founded
 }
 
-// run makes the backup of this period unless it is there. Only then it deletes any.
+// run makes the backup of this period unless it is there, and one after a rotation of the data key. Only then it deletes any.
 func (s *backupSchedule) run(ctx context.Context, now time.Time, seal envelope.Seal) error {
 	now = now.UTC().Truncate(time.Second)
 	made, err := s.list(now)
@@ -128,8 +131,12 @@ func (s *backupSchedule) run(ctx context.Context, now time.Time, seal envelope.S
 		return err
 	}
 	s.maker.Observe.Kept(made)
-	if len(made) == 0 || s.isOutdated(made[len(made)-1], now, seal) {
+	rotation := s.maker.lastRotation()
+	if len(made) == 0 || s.isOutdated(made[len(made)-1], now, seal) || !s.covers(rotation, made) {
 		if err := s.create(ctx, s.path(now), seal); err != nil {
+			return err
+		}
+		if err := s.noteRotation(rotation, now); err != nil {
 			return err
 		}
 		made = slices.CompactFunc(append(made, now), time.Time.Equal) // It replaces a backup of the same second.

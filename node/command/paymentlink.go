@@ -17,6 +17,7 @@ type paymentLinkCommand struct {
 	Stop    linkStopCommand    `cmd:"" help:"Stop sending payout files and fetching statements."`
 	Now     linkRunCommand     `cmd:"" name:"run" help:"Send payouts and fetch the bank's files now, and wait until that is done. This fails if the connection is stopped (link_stopped), or could not send or fetch (link_down)."`
 	Status  linkStatusCommand  `cmd:"" help:"Show the state of the bank connection, its payout batches, and the files fetched from the bank with the notes of each import."`
+	Show    linkShowCommand    `cmd:"" aliases:"print,cat" help:"Print a file that the bank connection has sent, fetched or held. Its copies are encrypted."`
 	Accept  linkAcceptCommand  `cmd:"" help:"Import a file from the bank that is held for your review."`
 	Dismiss linkDismissCommand `cmd:"" help:"Dismiss a held or refused file from the bank without importing it."`
 	Resend  linkResendCommand  `cmd:"" help:"Send a payout batch to the bank again, with the same content. First ask the bank whether it has the batch, or it may pay twice. This is refused if one of the batch's payouts has ended or is stopped."`

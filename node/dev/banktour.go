@@ -86,7 +86,7 @@ func (t *tour) payOut(b *playedBank) error {
 	if _, err := t.call(orderPayout); err != nil {
 		return err
 	}
-	t.explain("This command sends all approved payouts to the bank in a pain.001 file. Copies are kept in %s.\ncoffer payment link run --ledger %s --data-dir %s",
+	t.explain("This command sends all approved payouts to the bank in a pain.001 file. Encrypted copies are kept in %s, and coffer payment link show FILE prints one.\ncoffer payment link run --ledger %s --data-dir %s",
 		filepath.Join(b.dataDir, bankDir, copiesDir), tourLedger, quoted(b.dataDir))
 	for range 2 { // The first exchange sends the file, and the second fetches its answers.
 		if err := t.exchangeFiles(b); err != nil {

@@ -1,12 +1,14 @@
 package bank_test
 
 import (
+	"io"
 	"net/http"
 	"strings"
 	"testing"
 
 	"coffer/fsm/identity"
 	"coffer/http/console/consoletest"
+	"coffer/http/service/bank/bankcopy"
 	"coffer/http/service/page/pagetest"
 )
 
@@ -27,6 +29,17 @@ func TestOnCallPreviewsABankFileAndCannotImportIt(t *testing.T) {
 	for range 2 {
 		upload(operator, file).Reads("1 line would be booked", "700.00", "<i>FEE</i>", "This line does not refer to any payout")
 	}
+	var linksCopy strings.Builder
+	keys := o.Node.Personal().Given
+	err := bankcopy.Write(&linksCopy, keys, keys.Newest(), func(w io.Writer) error {
+		_, err := io.WriteString(w, file)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	upload(operator, linksCopy.String()).Reads("1 line would be booked", "700.00")
+	upload(operator, linksCopy.String()[:linksCopy.Len()-1]).Reads("This file would be refused", "changed or cut short")
 	upload(operator, "reference,amount_minor,currency,details\nA,0.5,KZT,\n").Reads("This file would be refused", "line 2: amount_minor")
 	if page := upload(o.Enters(o.Ann), file); page.Status != http.StatusForbidden {
 		t.Errorf("a customer's preview is answered %d", page.Status)

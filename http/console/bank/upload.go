@@ -93,7 +93,7 @@ func readUpload(v *console.Visit, form *tasks.Upload) (found []trial, packed []b
 	}
 	var kept limitedBuffer
 	packer := gzip.NewWriter(&kept)
-	_, err = io.Copy(packer, part)
+	_, err = io.Copy(packer, bankimport.ContentOf(part, v.Console().Personal))
 	err = cmp.Or(err, packer.Close())
 	if err != nil {
 		return found, nil, err

@@ -41,7 +41,7 @@ func (o *Operator) Import(ctx context.Context, i BankFile) (admin.Imported, erro
 		return admin.Imported{}, exit.Usage{Err: err}
 	}
 	defer func() { _ = file.Close() }() // it is only read
-	if info, err := file.Stat(); err == nil && info.Size() > statement.MaxBytes {
+	if info, err := file.Stat(); err == nil && info.Size() > statement.MaxBytes && !isEncryptedCopy(file) {
 		return admin.Imported{}, exit.Usage{Err: fmt.Errorf("%s is too large: a file may have %d MiB at most, so have the bank export a shorter period", i.Path, statement.MaxBytes>>20)}
 	}
 	query := url.Values{"tenant": {i.Tenant}, "columns": {i.Columns}, "dryRun": {strconv.FormatBool(i.DryRun)}}

@@ -15,6 +15,11 @@ func (o *Operator) KeyVersions(ctx context.Context) (all admin.KeyVersions, err 
 	return all, o.Call(ctx, http.MethodGet, "/admin/v1/keys", nil, &all)
 }
 
+// KeyNeeds returns what still needs a retired data key.
+func (o *Operator) KeyNeeds(ctx context.Context) (admin.KeyNeeds, error) {
+	return Get[admin.KeyNeeds](ctx, o, "/admin/v1/keys/needs")
+}
+
 // ShowKeys prints the keys that wrap data keys.
 func ShowKeys(ctx context.Context, dataDir string, out io.Writer) error {
 	all, err := NewOperator(dataDir).KeyVersions(ctx)

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"net/http"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -20,9 +18,9 @@ import (
 
 // readSent reads a payout file that one of the given tenants has sent. If they are several, it finds out which.
 func (o *Operator) readSent(ctx context.Context, senders []string, path string) (admin.SentFile, error) {
-	data, err := readSentBytes(path)
+	data, err := o.ReadCopy(ctx, path, bankfile.MaxSentBytes+1) // That is enough to be refused as too large.
 	if err != nil {
-		return admin.SentFile{}, exit.Usage{Err: err}
+		return admin.SentFile{}, err
 	}
 	var readings []admin.SentFile
 	var refusal error
@@ -81,15 +79,6 @@ func (o *Operator) mayHaveSent(ctx context.Context, ledger string, file admin.Se
 	}
 	trial := admin.Resume{Tenant: tenant, Files: []admin.SentFile{file}, Preview: true}
 	return o.Call(ctx, http.MethodPost, resumePath, trial, new(admin.Resumed)) == nil
-}
-
-func readSentBytes(path string) ([]byte, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = file.Close() }()                              // It was only read.
-	return io.ReadAll(io.LimitReader(file, bankfile.MaxSentBytes+1)) // That is enough to be refused as too large.
 }
 
 func parseSent(tenant, path string, data []byte) (admin.SentFile, error) {

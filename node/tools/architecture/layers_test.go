@@ -220,7 +220,7 @@ var libraries = map[string]string{
 	"go.etcd.io/bbolt":                 "cluster store node/command/bench",
 
 	// Cryptography and credentials stay in few places, where they can be reviewed.
-	"filippo.io/age":                  "node/backup node/envelope node/offsite",
+	"filippo.io/age":                  "http/service/bank/bankcopy node/backup node/envelope node/offsite",
 	"github.com/ProtonMail/go-crypto": "http/service/bank/banklink/pgp",
 	"github.com/btcsuite/btcd":        "fsm/custody/address http/service/evm",
 	"github.com/coreos/go-oidc":       "http/service/oidc",

@@ -11,6 +11,7 @@ import (
 // rawOutputs are the files of the command line that write without package visible, and what they write.
 var rawOutputs = map[string]string{
 	"node/command/airgap.go":           "a witness's request and reply, which a program reads",
+	"node/command/paymentlinkshow.go":  "the copy of a bank file, unless it goes to a terminal",
 	"node/command/witness.go":          "a signed checkpoint",
 	"node/command/operator/payouts.go": "a file for the bank",
 	"node/command/operator/signers.go": "a policy file",

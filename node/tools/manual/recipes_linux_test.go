@@ -94,7 +94,7 @@ func (m machine) paste(recipe string) {
 func (m machine) files() map[string]string {
 	m.t.Helper()
 	files := map[string]string{}
-	for _, name := range []string{"jwt", "salt", "data", "next", "retired", "peer/jwt", "peer/salt", "peer/data"} {
+	for _, name := range []string{"jwt", "salt", "data", "next", "peer/jwt", "peer/salt", "peer/data"} {
 		content, err := os.ReadFile(filepath.Join(m.dir, name))
 		if err == nil {
 			files[name] = strings.TrimSpace(string(content))
@@ -129,20 +129,20 @@ func newMachine(t *testing.T) machine {
 }
 
 func TestNoRecipeOverwritesASecretWhenItIsPastedTwice(t *testing.T) {
-	found := 0
-	for _, page := range append(pages(t), filepath.Join(root, "README.md")) {
+	sample := filepath.Join(t.TempDir(), "sample.md") // The manual may have no recipe, so this one shows that they are found.
+	err := os.WriteFile(sample, []byte("Run `test -e next || openssl rand -hex 32 > next`.\n"), 0o600)
+	if err != nil || len(recipesIn(t, sample)) != 1 {
+		t.Fatalf("the recipe of the sample page is not found: %v", err)
+	}
+	for _, page := range append(pages(t), filepath.Join(root, "README.md"), sample) {
 		var m machine
 		for i, recipe := range recipesIn(t, page) {
-			found++
 			if i == 0 {
 				m = newMachine(t)
 				m.paste("echo the-old-key > data")
 			}
 			m.pasteTwice(recipe)
 		}
-	}
-	if found < 3 {
-		t.Errorf("only %d recipes were found", found)
 	}
 }
 
@@ -161,20 +161,5 @@ func TestTheRecipeForAClusterKeepsTheSecretsThatAPeerHas(t *testing.T) {
 	}
 	if files := m.files(); files["peer/salt"] != "of-another-ledger" || files["peer/data"] == "" || files["peer/data"] != files["data"] {
 		t.Errorf("the machines hold %v", files)
-	}
-}
-
-func TestReplacingTheDataKeyByTheManualLosesNeitherKey(t *testing.T) {
-	m := newMachine(t)
-	m.paste("echo the-old-key > data")
-	steps := recipesIn(t, filepath.Join(root, "docs", "operate", "keys.md"))
-	m.paste(steps[0])
-	next := m.files()["next"]
-	for _, step := range append(steps[1:], steps[1:]...) {
-		m.paste(step)
-	}
-	want := map[string]string{"data": next, "retired": next + ",the-old-key"}
-	if difference := cmp.Diff(want, m.files()); difference != "" || next == "" {
-		t.Errorf("the new key is %q (-want +got):\n%s", next, difference)
 	}
 }

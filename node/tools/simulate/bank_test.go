@@ -3,7 +3,6 @@ package simulate
 import (
 	"bytes"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -278,9 +277,7 @@ func (t *tenant) importAgain(s step) {
 func (t *tenant) importFilesAbout(o *order) {
 	failed := those(t.bankAPI().waitingLines(), func(l line) bool { return l.Reason == "return_failed" })
 	for _, path := range t.filesFromTheBank() {
-		file, err := os.ReadFile(path)
-		t.must(err)
-		isAbout := o.isACH || bytes.Contains(file, []byte(o.digits()[:16])) // The debit of a NACHA file names no payout.
+		isAbout := o.isACH || bytes.Contains(t.readBankFile(path), []byte(o.digits()[:16])) // The debit of a NACHA file names no payout.
 		if isAbout && !strings.HasSuffix(path, ".csv") {
 			t.importFile(path)
 		}

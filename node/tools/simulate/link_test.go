@@ -10,6 +10,7 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/service/bank/banklink/double"
+	"coffer/http/service/bank/statement"
 	"coffer/node/command/operator"
 )
 
@@ -124,12 +125,17 @@ func (t *tenant) hasArrived(messageID string) bool {
 		if !strings.HasPrefix(filepath.Base(path), messageID+".") {
 			return false
 		}
-		file, err := os.ReadFile(path)
-		t.must(err)
-		read, err := t.bank.ReadOrder(file)
+		read, err := t.bank.ReadOrder(t.readBankFile(path))
 		t.must(err)
 		return t.bank.Received[read.Key()] > 0
 	})
+}
+
+// readBankFile returns the content of a file, which may be a link's encrypted copy.
+func (w *world) readBankFile(path string) []byte {
+	file, err := w.first.ReadCopy(w.ctx, path, statement.MaxBytes)
+	w.must(err)
+	return file
 }
 
 // filesIn returns the paths of the files in a directory, in the order of their names. The directory need not exist.

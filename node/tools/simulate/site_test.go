@@ -326,7 +326,7 @@ func (w *world) rotate(s step) {
 	})
 }
 
-// retireDataKeys leaves the old keys with the node while the offsite store cannot get the new one.
+// retireDataKeys leaves the old keys with the node while the offsite store cannot get the new one, or anything else needs them.
 func (w *world) retireDataKeys() {
 	err := operator.RotateKeys(w.ctx, w.dataDir, io.Discard)
 	if !isRefusedAs(err, "data_key_in_use") {
@@ -343,6 +343,11 @@ func (w *world) retireDataKeys() {
 		}
 		return err
 	})
+	needs, err := w.first.KeyNeeds(w.ctx) // It has the node encrypt its copies of bank files anew.
+	w.must(err)
+	if len(needs.Needs) > 0 {
+		return
+	}
 	w.given = 1
 	w.restart()
 }

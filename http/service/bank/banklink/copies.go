@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"coffer/fsm/payment/link"
+	"coffer/http/api/secret"
 	"coffer/http/service/bank/bankfile"
 	"coffer/http/service/bank/banklink/folder"
 	"coffer/store/osfile"
@@ -30,9 +31,12 @@ const (
 )
 
 // copies is the directory of one tenant.
-type copies struct{ root, tenant string }
+type copies struct {
+	root, tenant string
+	keys         *secret.DataKeys
+}
 
-func (m Machine) copiesOf(tenant string) copies { return copies{m.DirOf(tenant), tenant} }
+func (m Machine) copiesOf(tenant string) copies { return copies{m.DirOf(tenant), tenant, m.DataKeys} }
 
 func (c copies) path(dir, name string) string { return filepath.Join(c.root, c.tenant, dir, name) }
 
@@ -84,13 +88,6 @@ func (c copies) spool(write func(io.Writer) error) (path string, err error) {
 	return file.Name(), nil
 }
 
-func (c copies) spoolBytes(content []byte) (path string, err error) {
-	return c.spool(func(w io.Writer) error {
-		_, err := w.Write(content)
-		return err
-	})
-}
-
 // keep moves a spooled file to its place permanently.
 func keep(spooled, path string) error {
 	if err := os.Rename(spooled, path); err != nil {
@@ -102,7 +99,7 @@ func keep(spooled, path string) error {
 // claim tells whether a MsgId belongs to the holder of a token. The first who asks gets it. Two
 // clusters that stem from one state can make the same file, which sent/ alone would not show.
 func (c copies) claim(message, token string) (bool, error) {
-	spooled, err := c.spoolBytes([]byte(token))
+	spooled, err := c.spool(writing([]byte(token)))
 	if err != nil {
 		return false, err
 	}
@@ -115,9 +112,9 @@ func (c copies) claim(message, token string) (bool, error) {
 	return string(holder) == token, err
 }
 
-// readSent returns a file of sent/, or enough of it to be refused as too large.
+// readSent returns the content of a file of sent/, or enough of it to be refused as too large.
 func (c copies) readSent(name string) ([]byte, error) {
-	file, err := os.Open(c.path(sentDir, name))
+	file, err := c.open(c.path(sentDir, name))
 	if err != nil {
 		return nil, err
 	}

@@ -9,8 +9,10 @@ import (
 	"os"
 	"strconv"
 
+	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
+	"coffer/http/service/bank/bankcopy"
 	"coffer/http/service/bank/bankexport"
 	"coffer/http/service/bank/bankfile"
 	"coffer/store"
@@ -100,6 +102,9 @@ func (s *sender) contentOf(ctx context.Context, b link.Batch) (exported payment.
 		if err == nil && hashOf(content) == b.SHA256 {
 			return exported, content, nil
 		}
+		if bankcopy.IsUnreadable(err) {
+			return exported, nil, stuck(b, err)
+		}
 	}
 	return exported, nil, stuck(b, errors.New("the bank connection's folder sent/ on the leader node lacks the file that was sent the first time: copy it there from the node that sent it"))
 }
@@ -118,7 +123,11 @@ func (s *sender) keepCopy(ctx context.Context, b link.Batch, exported payment.Ba
 			return s.halt(ctx, b.Number)
 		}
 	}
-	spooled, err := s.copies.spoolBytes(content)
+	key, err := readCopyKey(ctx, s.Reader, fsm.Stale)
+	if err != nil {
+		return err
+	}
+	spooled, err := s.copies.spoolCopy(key, writing(content))
 	if err != nil {
 		return err
 	}

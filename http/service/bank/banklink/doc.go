@@ -15,6 +15,9 @@
 //	claims/     which cluster has made the batch of a MsgId
 //	tmp/        files that are being written
 //
+// Every file but the claims is encrypted under the data key in use, as package bankcopy writes it. Hashes, also those in the
+// names of files, are of the content. A Renewer on each node encrypts anew what is plain or under a retired key.
+//
 // # Uploads
 //
 // The cluster records the status sending before the first byte is sent. A broken upload is repeated only after the link has

@@ -9,6 +9,7 @@ import (
 	"os"
 
 	"coffer/fsm/payment/link"
+	"coffer/http/service/bank/bankcopy"
 	"coffer/http/service/bank/banklink/pgp"
 	"coffer/http/service/bank/statement"
 )
@@ -61,7 +62,7 @@ func (f *fetcher) download(o *original) error {
 	}
 	f.downloaded[raw] = true
 	for _, a := range earlier {
-		if a.isStartOf(o) && os.Remove(a.path) == nil {
+		if f.copies.isStartOf(&a, o) && os.Remove(a.path) == nil {
 			f.judged[a.raw] = true
 		}
 	}
@@ -72,7 +73,7 @@ func (f *fetcher) download(o *original) error {
 // which cannot be written costs no file of a bank that hands each out once.
 func (f *fetcher) spoolOriginal(o *original) (path string, raw link.Hash, err error) {
 	digest := sha256.New()
-	path, err = f.copies.spool(func(w io.Writer) error {
+	path, err = f.copies.spoolCopy(f.copyKey, func(w io.Writer) error {
 		file, err := f.bank.Read(o.Name)
 		if errors.Is(err, fs.ErrPermission) {
 			return refusal("the file cannot be read: permission denied. Ask the bank to give your user read access")
@@ -87,16 +88,21 @@ func (f *fetcher) spoolOriginal(o *original) (path string, raw link.Hash, err er
 	return path, hexOf(digest.Sum(nil)), err
 }
 
-// opened is the decrypted content of a file, in tmp/.
+// opened is the content of a file without its OpenPGP envelope, as a copy in tmp/.
 type opened struct {
 	path   string
 	hash   link.Hash // see link.File; it is set with a refusal too
 	signed bool      // by the bank
 }
 
+const changedInInbox = "the downloaded file was changed on this node, in the bank connection's folder " + inboxDir + "/"
+
 // decrypt opens the copy in inbox/. It refuses one that is not what was downloaded.
 func (f *fetcher) decrypt(o *original) (d opened, err error) {
-	file, err := os.Open(o.path)
+	file, err := f.copies.open(o.path)
+	if errors.Is(err, bankcopy.ErrDamaged) {
+		return opened{hash: o.raw}, refusal(changedInInbox)
+	}
 	if err != nil {
 		return d, movingIfGone(err) // Another leader has finished with it.
 	}
@@ -104,17 +110,20 @@ func (f *fetcher) decrypt(o *original) (d opened, err error) {
 	raw := sha256.New()
 	content := sha256.New()
 	from := io.TeeReader(io.LimitReader(file, maxOriginal+1), raw)
-	d.path, err = f.copies.spool(func(w io.Writer) error {
+	d.path, err = f.copies.spoolCopy(f.copyKey, func(w io.Writer) error {
 		signed, opening := pgp.Open(io.MultiWriter(w, content), from, f.keys.own, f.keys.bank, statement.MaxBytes)
 		d.signed = signed
 		if _, err := io.Copy(io.Discard, from); err != nil {
 			return err
 		}
 		if hexOf(raw.Sum(nil)) != o.raw {
-			return &pgp.Refusal{Cause: "the downloaded file was changed on this node, in the bank connection's folder " + inboxDir + "/"}
+			return &pgp.Refusal{Cause: changedInInbox}
 		}
 		return opening
 	})
+	if errors.Is(err, bankcopy.ErrDamaged) {
+		return opened{hash: o.raw}, refusal(changedInInbox)
+	}
 	wrong, refused := errors.AsType[*pgp.Refusal](err)
 	if refused {
 		return opened{hash: o.raw}, refusal(wrong.Cause)

@@ -44,6 +44,7 @@ type fetcher struct {
 	// These belong to one attempt.
 	bank    *folder.Folder
 	keys    keys
+	copyKey string // for the file in hand
 	waiting []link.File
 	judged  map[link.Hash]bool // the bytes and contents whose earlier listing is out of date
 	forbids bool               // a removal has failed

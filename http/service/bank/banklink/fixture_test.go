@@ -27,8 +27,9 @@ import (
 )
 
 const (
-	tenant = identity.Qash
-	iban   = "DE89370400440532013000"
+	tenant   = identity.Qash
+	firstKey = "the-data-key-of-the-link-tests!!!!"
+	iban     = "DE89370400440532013000"
 )
 
 var (
@@ -39,10 +40,11 @@ var (
 // site is a cluster with a running link to two directories. Tests make the leader's steps themselves.
 type site struct {
 	*bank.Partner
-	engine  *Engine
-	log     *sharedLog
-	in, out string // the bank's folders
-	secrets map[string]string
+	engine   *Engine
+	log      *sharedLog
+	in, out  string // the bank's folders
+	secrets  map[string]string
+	dataKeys string // as in COFFER_DATA_KEY
 }
 
 // sharedLog lets goroutines use a test machine. Each command is a step for folder.Intercept too.
@@ -85,11 +87,17 @@ func (l *sharedLog) now() time.Time {
 
 func newSite(t *testing.T, values Values) *site {
 	t.Helper()
-	s := &site{Partner: bank.New(t, fsmtest.Options{}).NewPartner().OnBankRail(), in: t.TempDir(), out: t.TempDir(), secrets: map[string]string{}}
+	return newSiteWith(t, values, fsmtest.Options{})
+}
+
+func newSiteWith(t *testing.T, values Values, options fsmtest.Options) *site {
+	t.Helper()
+	s := &site{Partner: bank.New(t, options).NewPartner().OnBankRail(), in: t.TempDir(), out: t.TempDir(), secrets: map[string]string{}}
 	s.Set("QASH_BANK_ACCOUNT", "Qash SAS;"+iban+";COBADEFFXXX")
 	s.Set("QASH_HOLDER_ADDRESS", ";;;Köln;DE")
 	s.Book(payment.Funded, 100_000, "seed")
 	s.Deposit(s.Pesos, 100_000)
+	s.dataKeys = firstKey
 	s.equip(t.TempDir())
 	first, err := s.engine.Personal.First()
 	s.must(err)
@@ -101,12 +109,12 @@ func newSite(t *testing.T, values Values) *site {
 
 func (s *site) equip(dir string) {
 	s.log = &sharedLog{machine: s.Machine}
-	given, err := secret.NewDataKeys("the-data-key-of-the-link-tests!!!!")
+	given, err := secret.NewDataKeys(s.dataKeys)
 	s.must(err)
 	keys, err := personal.New(personal.Options{Given: given, Reader: s.log})
 	s.must(err)
 	s.engine = &Engine{
-		Machine:  Machine{Dir: dir, Gate: egress.Gate{}, Secret: func(name string) (string, error) { return s.secrets[name], nil }},
+		Machine:  Machine{Dir: dir, DataKeys: given, Gate: egress.Gate{}, Secret: func(name string) (string, error) { return s.secrets[name], nil }},
 		Importer: bankimport.Importer{Reader: s.log, Proposer: s.log, Personal: keys},
 		Node:     fsm.Actor{Kind: fsm.Node, ID: "node-1"}, Clock: s.log.now, Logger: slog.New(slog.DiscardHandler),
 	}

@@ -20,7 +20,7 @@ var errInboxFull = fmt.Errorf("%s/ holds %d files, so nothing more is downloaded
 
 // arrival is a file in inbox/. Some banks hand a file out only once, so this may be its only copy.
 type arrival struct {
-	folder.File           // as the bank has listed it
+	folder.File           // with the name and time that the bank has listed, and the size of the copy
 	raw         link.Hash // of its bytes
 	path        string
 }
@@ -60,19 +60,33 @@ func (c copies) receive(spooled string, file folder.File, raw link.Hash) (string
 	return path, keep(spooled, path)
 }
 
-// isStartOf reports whether the bank was still writing a file when this copy was made, which a later one has whole.
-func (a *arrival) isStartOf(later *original) bool {
+// isStartOf reports whether the bank was still writing a file when a copy was made, which a later one has whole.
+func (c copies) isStartOf(a *arrival, later *original) bool {
 	hasSameName := filepath.Base(a.path) == inboxName(a.raw, later.Name)
-	if !hasSameName || a.Size >= later.Size {
+	if !hasSameName {
 		return false
 	}
-	file, err := os.Open(later.path)
+	size, err := c.sizeOf(a.path)
+	if err != nil || size >= later.Size {
+		return false
+	}
+	file, err := c.open(later.path)
 	if err != nil {
 		return false
 	}
 	defer func() { _ = file.Close() }()
-	start, err := hashAndClose(io.NopCloser(io.LimitReader(file, a.Size)))
+	start, err := hashAndClose(io.NopCloser(io.LimitReader(file, size)))
 	return err == nil && start == a.raw
+}
+
+// sizeOf returns how many bytes the content of a copy has.
+func (c copies) sizeOf(path string) (int64, error) {
+	file, err := c.open(path)
+	if err != nil {
+		return 0, err
+	}
+	defer func() { _ = file.Close() }()
+	return io.Copy(io.Discard, file)
 }
 
 // release takes a file that needs nobody any more out of inbox/. An imported one is in fetched/ by then.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"coffer/fsm/payment/link"
+	"coffer/http/api/secret"
 	"coffer/http/service/bank/banklink/folder"
 	"coffer/http/service/bank/banklink/pgp"
 )
@@ -33,6 +34,8 @@ type Machine struct {
 	DataDir string // of the node
 	Secret  func(name string) (string, error)
 	Gate    Gate
+	// DataKeys encrypt and open the copies.
+	DataKeys *secret.DataKeys
 
 	// OwnDir returns what stands for Dir in one tenant's link, or nothing. It may be nil. The tour of coffer dev needs it.
 	OwnDir func(tenant string) string

@@ -60,7 +60,7 @@ func (m Machine) Survey(ctx context.Context, reader fsm.Reader, tenant string) (
 	for _, c := range lost {
 		content, err := dir.readSent(c.Name)
 		if err != nil {
-			return s, err
+			return s, fmt.Errorf("%s: %w", dir.path(sentDir, c.Name), err)
 		}
 		sent, err := bankfile.ReadSent(tenant, content)
 		if err != nil {
@@ -82,7 +82,7 @@ func (m Machine) UnknownAtOtherBanks(ctx context.Context, reader fsm.Reader, ten
 		if other == tenant || payment.LedgerOf(other) != payment.LedgerOf(tenant) {
 			continue
 		}
-		all, err := copies{root, other}.sent()
+		all, err := copies{root, other, m.DataKeys}.sent()
 		if err != nil {
 			return nil, err
 		}

@@ -16,6 +16,10 @@ import (
 
 // take reads a file, and imports, holds or refuses it. An error is a fault of the link.
 func (f *fetcher) take(ctx context.Context, o *original) (err error) {
+	f.copyKey, err = readCopyKey(ctx, f.Reader, fsm.Stale)
+	if err != nil {
+		return err
+	}
 	var d opened
 	if !o.isGone {
 		err = f.download(o)
@@ -134,7 +138,7 @@ func (f *fetcher) book(ctx context.Context, o *original, d opened) error {
 
 // importFile completes a request with a file of this machine.
 func (f *fetcher) importFile(ctx context.Context, path string, r bankimport.Request) (bankimport.Result, error) {
-	file, err := os.Open(path)
+	file, err := f.copies.open(path)
 	if err != nil {
 		return bankimport.Result{}, err
 	}
@@ -209,10 +213,11 @@ func (c copies) findFetched(h link.Hash) (path string, found bool) {
 	if at < 0 {
 		return "", false
 	}
-	file, err := os.Open(c.path(fetchedDir, entries[at].Name()))
+	path = c.path(fetchedDir, entries[at].Name())
+	file, err := c.open(path)
 	if err != nil {
 		return "", false
 	}
 	content, err := hashAndClose(file)
-	return file.Name(), err == nil && content == h
+	return path, err == nil && content == h
 }
