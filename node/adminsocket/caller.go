@@ -141,8 +141,8 @@ func (c Caller) Sign(request *http.Request) {
 // code.
 func Refusal(status int, body []byte) error {
 	var problem struct {
-		Code, Title, Name, Reason, Field, ApprovalID string
-		Account, Today, ClosedThrough, File          string
+		Code, Title, Name, Reason, Field, ApprovalID     string
+		Account, Today, ClosedThrough, File, ApprovalIDs string
 	}
 	text := fmt.Sprintf("the node responded with HTTP status %d %s and no explanation; check that the node runs the same release as this command, and look into its log", status, http.StatusText(status))
 	if err := json.Unmarshal(body, &problem); err == nil && problem.Code != "" {
@@ -150,7 +150,7 @@ func Refusal(status int, body []byte) error {
 		if problem.Code == "invalid_file" && problem.Name != "" {                                    // The name says where, and the reason is a whole clause.
 			problem.Name += ":"
 		}
-		text = withDetails(problem.Title, problem.Name, problem.Field, problem.Reason, problem.ApprovalID, problem.File) + " (" + problem.Code + ")"
+		text = withDetails(problem.Title, problem.Name, problem.Field, problem.Reason, problem.ApprovalID, problem.ApprovalIDs, problem.File) + " (" + problem.Code + ")"
 	}
 	switch {
 	case status == http.StatusForbidden, status == http.StatusConflict:

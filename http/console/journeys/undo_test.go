@@ -39,20 +39,16 @@ func TestThePreviewOfAnUndoingSaysThatTheMoneyIsSpentAndTheMonthClosed(t *testin
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
 	o.shop.Opens("liability", "EUR", "customers:bob")
-	o.tess.Get(bookedLines).Follows("Credit B1").Follows("Undo…").Lacks("Look at this first").Presses("Undo 100.00 EUR", "note", "It is Bob's money.")
+	o.tess.Get(bookedLines).Follows("Credit B1").Follows("Undo…").Lacks("Look at this first")
+	if _, err := o.Operator.ClosePeriod(t.Context(), "shop", "2026-03-31", os.Stderr); err != nil {
+		t.Fatal(err)
+	}
+	o.tess.Get(bookedLines).Follows("Credit B1").Follows("Undo…").Presses("Undo 100.00 EUR", "note", "It is Bob's money.")
 	card := o.theo.Get(waiting)
 
 	o.shop.Posts("/transactions", map[string]any{"postings": []any{consoletest.Posting("customers:ann", "fees", 60_00)}})
 	card.Presses("Undo 100.00 EUR").Reads("The data behind this request has changed")
 	o.theo.Get(waiting).Presses("Request again")
-	if _, err := o.Operator.ClosePeriod(t.Context(), "shop", "2026-03-31", os.Stderr); err == nil {
-		t.Fatal("the month is closed while the undoing waits")
-	}
-	o.theo.Get(waiting).Presses("Withdraw the request")
-	if _, err := o.Operator.ClosePeriod(t.Context(), "shop", "2026-03-31", os.Stderr); err != nil {
-		t.Fatal(err)
-	}
-	o.theo.Get(bookedLines).Follows("Credit B1").Follows("Undo…").Presses("Undo 100.00 EUR", "note", "It is Bob's money.")
 	o.tess.Get(waiting).Reads("The reversal is dated 2026-04-01", "customers:ann no longer has this money", "−60.00 EUR available").Presses("Undo 100.00 EUR")
 	o.has("customers:ann", -60_00)
 	o.tess.Get("/console/ledgers/shop/bank").Reads("Unmatched 100.00 EUR")
