@@ -274,6 +274,7 @@ func (m *Machine) run(ctx *Context, h Handler, r *Request) (result []byte, err e
 	if stopped(ctx, h, r) {
 		return nil, freezeReason(ctx)
 	}
+	ctx.checksKey = h.checksKey
 	for _, module := range m.before {
 		if err := module.Before(ctx); err != nil {
 			return nil, m.checkRejection(Handler{name: h.name, rejects: module.Refusals}, err)

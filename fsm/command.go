@@ -21,6 +21,7 @@ type Command[In, Out any] struct {
 	Configures bool // changes settings, of which others keep copies
 	Performs   bool // runs other commands, and answers what they do
 	Unrecorded bool // stays off the record of operators: a bulky step of what another command has put there
+	ChecksKey  bool // its handler checks the acting API key itself, see Context.HandlerChecksKey
 
 	Words Words   // what people read about it
 	Guard Guarded // a Guard[In], if the command may take a second person
@@ -97,6 +98,7 @@ type Handler struct {
 	configures bool
 	performs   bool
 	unrecorded bool
+	checksKey  bool
 	words      *Words
 	guard      *UntypedGuard
 	handle     func(ctx *Context, in any) (out any, err error) // from a pointer to a pointer
@@ -130,6 +132,7 @@ func newHandler(c untypedCommand, input, result reflect.Type, handle func(*Conte
 		configures:  c.Configures,
 		performs:    c.Performs,
 		unrecorded:  c.Unrecorded,
+		checksKey:   c.ChecksKey,
 		words:       new(c.Words),
 		handle:      handle,
 		input:       input,

@@ -40,6 +40,7 @@ type Context struct {
 	authors    Authors  // see Attribute
 	staffRoles []string // see ActsAsStaff
 	unchecked  bool     // see AwaitCheck
+	checksKey  bool     // see HandlerChecksKey
 
 	postponed []any      // see Postpone
 	recording *recording // see EffectsOf
@@ -114,3 +115,6 @@ func (ctx *Context) Blind() ledgerchain.Blind {
 	bits := ctx.random()
 	return ledgerchain.Blind(bits[:16])
 }
+
+// HandlerChecksKey tells a Module.Before to leave the check of the acting API key to the request's handler.
+func (ctx *Context) HandlerChecksKey() bool { return ctx.checksKey }

@@ -95,6 +95,9 @@ func authorise(v *store.View, who *fsm.Actor, route *api.Route, now store.Time) 
 		if tenant := identity.TenantOfKey(v, store.ID(who.ID)); who.Tenant == "" || identity.Within(v, tenant, who.Tenant) {
 			who.Tenant = tenant
 		}
+		if route.Spec.ReplacesKey {
+			return identity.AuthorizeReplacement(v, *who, now)
+		}
 		k, err := identity.AuthorizeKey(v, *who, route.Spec.Scope, now)
 		who.Signs = k.Signs
 		return err

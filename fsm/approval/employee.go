@@ -30,6 +30,8 @@ func secondEmployee(ctx *fsm.Context, act fsm.Danger) error {
 	earlier, isAsked := w.findEarlier(ctx)
 	switch {
 	case !isAsked:
+	case act.Command == identity.AllowKeyUse.Name: // It never becomes stale, though each attempt encrypts its payee anew.
+		return earlier.pending()
 	case earlier.isStale(ctx, effects):
 		earlier.Ending = Stale
 		earlier.Expire(ctx)

@@ -26,6 +26,10 @@ type Key struct {
 	RevokedAt store.Time `cbor:"10,keyasint,omitempty"`
 	For       store.ID   `cbor:"11,keyasint,omitempty"` // what it is bound to, such as a wallet
 	Signs     bool       `cbor:"12,keyasint,omitempty"` // its writes carry a signature
+
+	Exposure    Exposure `cbor:"13,keyasint,omitempty" since:"7"`
+	ReplacedBy  store.ID `cbor:"14,keyasint,omitempty" since:"7"` // set only for a key with an Exposure
+	IsContested bool     `cbor:"15,keyasint,omitempty" since:"7"` // somebody has tried to replace it a second time
 }
 
 type keyOwner = store.Pair[store.Text, store.ID]
@@ -52,9 +56,8 @@ var (
 // actor's tenant, neither revoked nor expired, and its owner may act. The proof is
 // compared in constant time.
 func KeyOf(r store.Reader, who fsm.Actor, now store.Time) (Key, bool) {
-	k, known := keys.Get(r, store.ID(who.ID))
-	proved := subtle.ConstantTimeCompare([]byte(k.Hash), []byte(who.Session)) == 1
-	if who.Kind != fsm.Key || !known || !proved || k.Tenant != who.Tenant || k.RevokedAt != 0 || k.ExpiresAt != 0 && k.ExpiresAt <= now {
+	k, isProved := provedKey(r, who)
+	if !isProved || k.RevokedAt != 0 || k.ExpiresAt != 0 && k.ExpiresAt <= now {
 		return Key{}, false
 	}
 	if k.Owner == "" {
@@ -63,6 +66,13 @@ func KeyOf(r store.Reader, who fsm.Actor, now store.Time) (Key, bool) {
 	}
 	u, active := Active(r, k.Tenant, k.Owner)
 	return k, active && u.SuspendedAt == 0 && u.Person() == ""
+}
+
+// provedKey returns the key that an actor names, and reports whether the actor has shown its secret.
+func provedKey(r store.Reader, who fsm.Actor) (Key, bool) {
+	k, known := keys.Get(r, store.ID(who.ID))
+	proved := subtle.ConstantTimeCompare([]byte(k.Hash), []byte(who.Session)) == 1
+	return k, who.Kind == fsm.Key && known && proved && k.Tenant == who.Tenant
 }
 
 // IsTenant tells that a tenant's own server acts, by a key that belongs to no user.
@@ -86,6 +96,9 @@ func AuthorizeKey(r store.Reader, who fsm.Actor, scope string, now store.Time) (
 	k, holds := KeyOf(r, who, now)
 	if !holds {
 		return Key{}, ErrInvalidKey
+	}
+	if k.OnlyReplacesItself(r) {
+		return Key{}, ErrMustReplace
 	}
 	if scope == "" || !slices.Contains(k.Scopes, scope) {
 		return Key{}, ErrScopeMissing.With(fsm.Text("required", scope), fsm.Text("granted", strings.Join(k.Scopes, " ")))
@@ -254,6 +267,9 @@ func useKey(ctx *fsm.Context, who fsm.Actor) error {
 	k, holds := KeyOf(ctx, who, ctx.Now)
 	if !holds {
 		return ErrInvalidKey
+	}
+	if k.OnlyReplacesItself(ctx) {
+		return ErrMustReplace
 	}
 	if k.LastUsed.Add(activityStep) <= ctx.Now {
 		k.LastUsed = ctx.Now

@@ -9,9 +9,9 @@ import (
 	"coffer/store"
 )
 
-// Whoever issues a key sees its secret, and so can act with it. A key that can move other people's money therefore needs an
-// approver. Each attempt draws a new secret, so the two people agree on a description of the key. After the approval the
-// author repeats the request and gets the key. No secret is stored during the wait, and the approver never sees one.
+// Whoever issues a key sees its secret, and so could replace it before its holder does. A key that can move other people's money
+// therefore needs an approver. Each attempt draws a new secret, so the two people agree on a description of the key. After the
+// approval the author repeats the request and gets the key. No secret is stored during the wait, and the approver never sees one.
 
 // keyPermitLifetime is how long the author of a request has to collect the key after its approval.
 const keyPermitLifetime = 7 * store.Day
@@ -22,6 +22,8 @@ type WantedKey struct {
 	Name      string     `cbor:"2,keyasint,omitempty"`
 	Scopes    []string   `cbor:"3,keyasint,omitempty"`
 	ExpiresAt store.Time `cbor:"4,keyasint,omitempty"`
+	// EndsOthers says that all other keys of the partner are revoked with it.
+	EndsOthers bool `cbor:"5,keyasint,omitempty" since:"7"`
 }
 
 // Wanted returns the description of the key for a partner.
@@ -34,10 +36,10 @@ func (w *WantedKey) fingerprint() string {
 	return hex.EncodeToString(sum[:16])
 }
 
-// keyPermit lets one operator or key issue one key.
+// keyPermit lets one operator or key issue one key, or lets a key do what a KeyUse describes.
 type keyPermit struct {
 	Holder      string     `cbor:"1,keyasint"`
-	Fingerprint string     `cbor:"2,keyasint"` // of the WantedKey
+	Fingerprint string     `cbor:"2,keyasint"` // of the WantedKey or the KeyUse
 	Until       store.Time `cbor:"3,keyasint"`
 }
 
@@ -56,7 +58,7 @@ var AllowKey = fsm.Command[WantedKey, fsm.Nothing]{
 		RequestTitle: "New API key",
 		Act:          "issue a key{scopes:Scopes} for {party:Partner}",
 		Button:       "Allow the key",
-		Warning:      "The author of the request can then issue this key, and will see its secret. Approve only if you know who needs the key.",
+		Warning:      "The author of the request can then issue this key, and whoever replaces it first gets a working one. Approve only if you know who needs the key.",
 		Group:        "access",
 		Variant:      fsm.VariantOf(func(w WantedKey) string { return string(w.Partner) }),
 		Variants:     map[string]fsm.Words{"": {RequestTitle: "New app", Act: "create the app “{Name}” and its key{scopes:Scopes}"}},
@@ -88,6 +90,9 @@ func (w *WantedKey) show(r store.Reader) fsm.Object {
 	}
 	if w.ExpiresAt != 0 {
 		o.Fields = append(o.Fields, fsm.Field{Name: "expires", Value: w.ExpiresAt.String(), Changes: true})
+	}
+	if w.EndsOthers {
+		o.Fields = append(o.Fields, fsm.Field{Name: "all other keys of the app", Value: "revoked", Changes: true})
 	}
 	return o
 }

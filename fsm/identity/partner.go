@@ -109,7 +109,7 @@ type NewPartnerKey struct {
 	Key     NewKey   `cbor:"2,keyasint"`
 }
 
-// IssuePartnerKey makes an API key of a partner, by order of an operator.
+// IssuePartnerKey makes an API key of a partner, by order of an operator. The key is IssuedByStaff.
 var IssuePartnerKey = fsm.Command[NewPartnerKey, Key]{
 	Name: "identity.issue_partner_key/1", Rejects: fsm.Rejections{ErrNoPartner, ErrTooManyKeys, fsm.ErrApproverRequired},
 	Words: fsm.Words{Act: "issue {partnerKey:Partner}{scopes:Key.Scopes} for {party:Partner}", Group: "access"},
@@ -122,7 +122,7 @@ func issuePartnerKey(ctx *fsm.Context, c NewPartnerKey) (Key, error) {
 	if err := approvePartnerKey(ctx, c.Key.Wanted(c.Partner)); err != nil {
 		return Key{}, err
 	}
-	return AddKey(ctx, c.Key, Key{Tenant: string(c.Partner)})
+	return AddKey(ctx, c.Key, Key{Tenant: string(c.Partner), Exposure: IssuedByStaff})
 }
 
 // PartnerKey is the input of RevokePartnerKey.

@@ -10,8 +10,8 @@ import (
 // money calls RequireKeyApproval.
 var IssuingFirstKey = fsm.NewHook[WantedKey]("identity.issuing_first_key")
 
-// approvePartnerKey asks for an approver of a partner's key. The first key of a partner without money needs none: it can move
-// nobody's money, and the partner can replace it before paying in.
+// approvePartnerKey asks for an approver of a partner's key. Whoever issues a key could replace it before the partner does.
+// The first key of a partner without money needs no approver, because the partner notices that before it pays in.
 func approvePartnerKey(ctx *fsm.Context, wanted WantedKey) error {
 	if !settings.InProduction(ctx) || legacyIssuesPartnerKeysAlone(ctx) {
 		return nil
@@ -23,24 +23,16 @@ func approvePartnerKey(ctx *fsm.Context, wanted WantedKey) error {
 	return RequireKeyApproval(ctx, wanted)
 }
 
-// ReplaceOwnKey revokes the acting key of a partner, and makes one with the same scopes and a new secret. The operator who has
-// issued the old key has seen its secret, and only the partner sees the new one. A key can make no second key beside itself,
-// so a partner whose key still works knows that nobody else has replaced it.
-var ReplaceOwnKey = fsm.Command[NewKey, Key]{Name: "identity.replace_own_key/1", Since: 6, Rejects: fsm.Rejections{ErrForbidden}}
+// ReplaceOwnKey is ReplaceKey for the acting key of a partner of Qash. Its words stand in the audit log for the replacements of
+// all APIs.
+var ReplaceOwnKey = fsm.Command[NewKey, Key]{
+	Name: "identity.replace_own_key/1", Since: 6, ChecksKey: true, Rejects: fsm.Rejections{ErrForbidden, ErrKeyReplaced},
+	Words: fsm.Words{Act: "replace itself with a new key", Group: "access"},
+}
 
 func replaceOwnKey(ctx *fsm.Context, c NewKey) (Key, error) {
-	if !IsTenant(ctx) || !Within(ctx, ctx.Actor.Tenant, Qash) {
+	if ctx.Actor.Kind != fsm.Key || !Within(ctx, ctx.Actor.Tenant, Qash) {
 		return Key{}, ErrForbidden
 	}
-	old, err := endKey(ctx, ctx.Actor.Tenant, "", store.ID(ctx.Actor.ID))
-	if err != nil {
-		return Key{}, err
-	}
-	c.Scopes = old.Scopes
-	c.ExpiresAt = old.ExpiresAt
-	made, err := AddKey(ctx, c, Key{})
-	if err != nil {
-		return Key{}, err
-	}
-	return made, KeyReplaced.Fire(ctx, Replacement{Old: old, New: made})
+	return ReplaceKey(ctx, ctx.Actor, c)
 }

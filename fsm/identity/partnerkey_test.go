@@ -32,6 +32,15 @@ func partnerKeyRefusals() []bank.Refusal {
 		bank.On(identity.AllowKey.Name, "not_permitted", func(b *bank.Bank) error {
 			return bank.Submit(b, identity.AllowKey, identity.WantedKey{Partner: partnerInProduction(b).Tenant.ID})
 		}),
+		bank.On(identity.AllowKeyUse.Name, "not_permitted", func(b *bank.Bank) error {
+			b.As(b.NewPartner().Server)
+			return bank.Submit(b, identity.AllowKeyUse, identity.KeyUse{})
+		}),
+		bank.On(identity.ReplaceOwnKey.Name, "key_already_replaced", func(b *bank.Bank) error {
+			b.As(partnerInProduction(b).Server)
+			fsmtest.Must(b.Machine, identity.ReplaceOwnKey, identity.NewKey{Prefix: "key", Hash: "first"})
+			return bank.Submit(b, identity.ReplaceOwnKey, identity.NewKey{Prefix: "key", Hash: "second"})
+		}),
 		bank.On(identity.ReplaceOwnKey.Name, "forbidden", func(b *bank.Bank) error {
 			b.CreateLedger("shop")
 			return bank.Submit(b, identity.ReplaceOwnKey, bank.LedgerKey)
@@ -97,5 +106,6 @@ func TestAPartnerReplacesItsKeyByOneThatStaffHaveNotSeen(t *testing.T) {
 	b.Equal(len(replaced.Scopes), 0)
 	bank.By(b, replaced.Actor(), identity.EnrolUser, identity.Enrolment{Email: "bob"})
 	b.As(old)
-	_ = fsmtest.Rejects(b.Machine, identity.ReplaceOwnKey, identity.NewKey{Prefix: "key", Hash: "stolen"}, identity.ErrInvalidKey)
+	_ = fsmtest.Rejects(b.Machine, identity.ReplaceOwnKey, identity.NewKey{Prefix: "key", Hash: "stolen"}, identity.ErrKeyReplaced)
+	_ = fsmtest.Rejects(b.Machine, identity.EnrolUser, identity.Enrolment{Email: "eve"}, identity.ErrInvalidKey)
 }

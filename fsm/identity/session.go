@@ -64,6 +64,9 @@ func before(ctx *fsm.Context) error {
 	case fsm.Node, fsm.Operator:
 		return nil
 	case fsm.Key:
+		if ctx.HandlerChecksKey() && !legacyChecksEveryKeyFirst(ctx) {
+			return nil
+		}
 		return useKey(ctx, ctx.Actor)
 	case fsm.Anonymous, fsm.Service:
 		if !HasTenant(ctx, ctx.Actor.Tenant) {

@@ -119,7 +119,8 @@ func refundedDonation(b *bank.Bank) {
 func TestEachGuardedCommandDoesWhatItsCardSaysOrNothing(t *testing.T) {
 	unwalked := map[string]bool{}
 	for name, h := range modules.Handlers() {
-		if h.Words().RequestTitle != "" && h.Guard().Staff == nil && requestsOfCredentials[name] == nil {
+		isOfKey := requestsOfCredentials[name] != nil || name == identity.AllowKeyUse.Name // staffkeys_test.go approves the card of the latter.
+		if h.Words().RequestTitle != "" && h.Guard().Staff == nil && !isOfKey {
 			unwalked[name] = true
 		}
 	}

@@ -39,6 +39,17 @@ func approvedKeys(b *bank.Bank) {
 	bank.By(b, bank.Ben, approval.ApproveWish, bank.Pending(b, identity.IssuePartnerKey, wanted))
 	bank.By(b, p.Server, identity.ReplaceOwnKey, identity.NewKey{Prefix: "key", Hash: "own"})
 	b.Set(settings.Mode.Name, settings.Development)
+
+	b.As(bank.Ana)
+	_ = fsmtest.Rejects(b.Machine, identity.AllowKeyUse, identity.KeyUse{Purpose: "order a payout"}, fsm.ErrNotPermitted)
+	app := b.NewApp()
+	bank.By(b, fsm.Actor{Tenant: identity.VaultsPay}, client.ReplaceCredential, client.Replacement{App: app.Tenant.Number, Key: store.ID(app.Second.ID), Hash: "own"})
+	var first identity.Key
+	b.Read(func(v *store.View) { first, _ = identity.FindKey(v, client.Founded(v).Key) })
+	bank.By(b, first.Actor(), client.ResetApp, client.Reset{Number: app.Tenant.Number, Credential: identity.NewKey{Hash: "reset"}})
+	firm := b.NewFirm(true)
+	issued := fsmtest.Must(b.Machine, access.GrantAccess, firm.NewKey(access.Viewer)).Key
+	bank.By(b, issued.Actor(), access.ReplaceKey, identity.NewKey{Prefix: "mpv", Hash: "own"})
 }
 
 func (c *company) reportCredit(reference string) transfer.Decision {
@@ -92,7 +103,7 @@ func TestStaffApproveWhatACredentialAsksForAsItsCardSays(t *testing.T) {
 
 func TestARequestLapsesWithItsCredential(t *testing.T) {
 	c := cardCompany(t)
-	c.As(c.cards.Second)
+	c.As(replaceCredential(c.cards.App, c.cards.Second))
 	request := bank.Pending(c.Bank, transfer.DecideEntry, c.reportCredit("in"))
 	var second client.Credential
 	c.Read(func(v *store.View) { second = client.Credentials(v, c.cards.Server.Tenant)[0] })
@@ -136,8 +147,9 @@ func TestAManualEntryOfACredentialIsOneOfStaffInTheChainAndTheAuditLog(t *testin
 func TestAPartnersAppIssuesItsOwnCredentialsExceptThatOfTheCardNetwork(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{})
 	b.NewApp()
-	b.NewApp()
+	app := b.NewApp()
 	b.EnterProduction()
+	b.As(replaceCredential(app, app.Server))
 	fsmtest.Must(b.Machine, client.CreateCredential, identity.NewKey{Scopes: []string{"transfer", "reveal"}, Hash: "own"})
 	bank.Pending(b, client.CreateCredential, identity.NewKey{Scopes: []string{"network"}, Hash: "own"})
 }
@@ -159,6 +171,7 @@ func TestTwoAdministratorsLetInAnOwnerAndAKeyThatPayAlone(t *testing.T) {
 		e.Equal(bank.By(e.Bank, ada, access.GrantAccess, grant).Waiting, true)
 		key = bank.By(e.Bank, bea, access.GrantAccess, grant).Key
 	}
+	key = bank.By(e.Bank, key.Actor(), access.ReplaceKey, identity.NewKey{Prefix: "mpv", Hash: "own"}).Key
 	ownKey := bank.By(e.Bank, owner, access.GrantAccess, firm.NewKey(access.Payer)).Key
 	e.Equal([]bool{isWaiting(owner), isWaiting(key.Actor()), isWaiting(ownKey.Actor()), isWaiting(ada)}, []bool{false, false, false, true})
 	for _, approver := range []fsm.Actor{bea, owner} {

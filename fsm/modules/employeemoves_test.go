@@ -249,6 +249,7 @@ func qashMoves() []move {
 				gainsKey(e, bank.By(e.Bank, e.Actor, identity.IssuePartnerKey, identity.NewPartnerKey{Partner: t.ID, Key: newKey(e)}))
 			}
 		}),
+		sends(identity.ReplaceOwnKey, newKey, func(e *employee, k identity.Key) { e.disguises[slices.Index(e.disguises, e.Actor)] = k.Actor() }),
 		sends(identity.AllowKey, func(e *employee) identity.WantedKey { return identity.WantedKey{Partner: e.qash.Tenant.ID} }),
 		forUser(sends(settlement.DepositFunds, func(e *employee) settlement.Order { return bank.Deposit(e.qash.Pesos, 100, "") })),
 		forUser(sends(payment.OrderPayout, func(e *employee) payment.Order {

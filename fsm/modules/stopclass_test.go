@@ -45,7 +45,7 @@ var obeysStops = map[string]string{
 
 // takesNothing lists, by domain, those that take nobody's money.
 var takesNothing = map[string]string{
-	"access":   "claim_account grant revoke",
+	"access":   "claim_account grant replace_key revoke",
 	"account":  "close_days open update",
 	"approval": "approve approve_danger ask_for expire prepare_alone reject reject_danger renew withdraw",
 	"archive":  "add_file keep permit release",
@@ -56,7 +56,7 @@ var takesNothing = map[string]string{
 	"checkpoint": "begin_origin cosign publish rotate_keys",
 	"clearing":   "decide expire open_dispute refund reverse set_controls set_limit set_security",
 	"clerk":      "do end_import", // The commands that do runs have their own lines.
-	"client":     "change_app claim_nonce create_app create_credential delete_credential found_app log_in refresh use_key_pair",
+	"client":     "change_app claim_nonce create_app create_credential delete_credential found_app log_in refresh replace_credential reset_app use_key_pair",
 	"compliance": "add_report decide_kyc export_report save_transfer submit_kyc view_kyc",
 	"content":    "move roll_back save send_trial",
 	"custody":    "allocate roll_back",
@@ -68,7 +68,7 @@ var takesNothing = map[string]string{
 	"governance": "close decide open propose vote",
 	"holder":     "decide delete hand_in register state_address state_personal update view_file",
 	"hotwallet":  "expire note pin rewind",
-	"identity": "add_partner allow_key replace_own_key apply change_status confirm_factor create_key create_tenant delete_account destroy_data_keys enrol " +
+	"identity": "add_partner allow_key allow_key_use replace_own_key apply change_status confirm_factor create_key create_tenant delete_account destroy_data_keys enrol " +
 		"invite issue_partner_key judge_user offer_factor offer_reset open_account prove_address record_failure redeem_otp register remove_factor rename " +
 		"replace_password request_letter request_otp reset_by_otp reset_factor resume_user revoke_key revoke_others revoke_partner_key " +
 		"revoke_role revoke_session rewrap_data_keys set_password start_session start_verified suspend_partner suspend_user " +

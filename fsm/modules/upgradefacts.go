@@ -63,3 +63,16 @@ func UnbranchedNetworks(r store.Reader) (names []string) {
 	}
 	return names
 }
+
+// LegacyKeysSeenByStaff returns the keys of a payment API that finalizing version 7 makes identity.SeenByStaff.
+func LegacyKeysSeenByStaff(r store.Reader, api string) []identity.Key {
+	switch api {
+	case identity.Qash:
+		return identity.LegacySeenQashKeys(r)
+	case identity.VaultsPay:
+		return client.LegacySeenCredentials(r)
+	case identity.MyPayVerse:
+		return access.LegacySeenKeys(r)
+	}
+	return nil
+}

@@ -81,12 +81,12 @@ func Ordered(r store.Reader, tenant, id string) (Payment, bool) {
 	return byOrderID.Get(r, key)
 }
 
-// OrderPayout is RequestPayout for a partner's user: it needs no approval, but money that
-// is covered. A reference that comes again answers the first payout, or refuses other facts.
+// OrderPayout is RequestPayout for a partner's user: it needs money that is covered, but no approval unless
+// staff may have seen the key. A reference that comes again answers the first payout, or refuses other facts.
 var OrderPayout = fsm.Command[Order, Payment]{
 	Name: "payment.order_payout/1",
 	Rejects: fsm.Rejections{identity.ErrInvalidKey, wallet.ErrNoRail, wallet.ErrNotFound, wallet.ErrRefConflict,
-		ledger.ErrInsufficient, ledger.ErrCurrency, ledger.ErrTooLarge, settlement.ErrUncovered, wallet.ErrInactive},
+		ledger.ErrInsufficient, ledger.ErrCurrency, ledger.ErrTooLarge, settlement.ErrUncovered, wallet.ErrInactive, fsm.ErrApproverRequired},
 	Words: fsm.Words{Title: "Payout request"},
 }
 
@@ -109,7 +109,24 @@ func orderPayout(ctx *fsm.Context, c Order) (Payment, error) {
 	if err == nil && (p.uncovered(ctx) || p.ownerWaits(ctx)) { // Screening lets it wait, and tells nobody.
 		return Payment{}, settlement.ErrUncovered
 	}
-	return done.Payment, err
+	if err != nil {
+		return p, err
+	}
+	return p, p.ApproveOrder(ctx, c.Reference, c.Facts)
+}
+
+// ApproveOrder asks for an approver if a key that staff may have seen has just ordered the payout. The facts identify the order
+// and its payee, whose encrypted form differs in each attempt.
+func (p *Payment) ApproveOrder(ctx *fsm.Context, facts ...any) error {
+	if !identity.ActsWithSeenKey(ctx) {
+		return nil
+	}
+	shown := fsm.Object{Kind: fsm.PayoutKind, ID: fsm.NewObjectID, Amount: int64(p.Amount), Currency: p.Currency, Fields: []fsm.Field{
+		{Name: "amount", Value: money.Text(p.Amount, p.Currency)},
+		{Name: "account", Value: string(p.Wallet), Format: fsm.AsAccount},
+		{Name: "payee", Value: p.encodePayee(), Format: fsm.AsPayee},
+	}}
+	return identity.RequireUseApproval(ctx, identity.UseOf("order a payout", shown, append(facts, p.Wallet, p.Amount)...))
 }
 
 func (c *Order) repeats(first *Payment) bool {

@@ -15,7 +15,16 @@ import (
 
 func TestRefusals(t *testing.T) {
 	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), verdictRefusals(), leftOutRefusals(), restoreRefusals(), revivalRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals(), claimRefusals(), clearRefusals(), splitRefusals(),
-		statementRefusals(), providerRefusals(), screeningRefusals(), achRefusals(), requeueRefusals()))
+		statementRefusals(), providerRefusals(), screeningRefusals(), achRefusals(), requeueRefusals(), seenKeyRefusals()))
+}
+
+func seenKeyRefusals() []bank.Refusal {
+	return []bank.Refusal{bank.OfSeenKey(payment.OrderPayout, func(b *bank.Bank) payment.Order {
+		p := b.NewPartner().OnBankRail()
+		p.Book(payment.Funded, 100, "in")
+		p.Deposit(p.Pesos, 100)
+		return bank.Payout(100, "rent")
+	})}
 }
 
 func requestRefusals() []bank.Refusal {

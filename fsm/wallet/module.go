@@ -18,7 +18,7 @@ func Module() fsm.Module {
 			fsm.Handle(OpenWallet, open), fsm.Handle(OpenAccount, openAccount), fsm.Handle(UpdateWallet, update), fsm.Handle(CloseWallet, closeWallet),
 			fsm.Handle(FreezeWallet, freeze), fsm.Handle(UnfreezeWallet, unfreeze),
 			fsm.Handle(DepositFunds, deposit), fsm.Handle(WithdrawFunds, withdraw),
-			fsm.Handle(TransferFunds, transfer), fsm.Handle(TransferMany, transferMany),
+			transferHandler(), fsm.Handle(TransferMany, transferMany),
 			fsm.Handle(CreateMerchantKey, createKey), fsm.Handle(ChargeCustomer, charge),
 			fsm.Handle(RefundCharge, refundCharge), fsm.Handle(IssueRefunds, issueRefunds),
 			fsm.Handle(RequestPayment, request), fsm.Handle(PayRequest, payRequest),

@@ -29,6 +29,11 @@ func TestEveryRejectionOfAWalletIsReached(t *testing.T) {
 		cases = append(cases, transferRefusals(many)...)
 	}
 	cases = append(cases,
+		bank.OfSeenKey(wallet.TransferFunds, func(b *bank.Bank) wallet.Transfer {
+			p := b.NewPartner()
+			p.Deposit(p.Pesos, 100)
+			return wallet.Transfer{To: p.Account("COP"), Amount: 100, Booking: bank.Partnered}
+		}),
 		bank.OfPartner(wallet.OpenAccount, "too_many_wallets", func(*bank.Partner) wallet.Account { return wallet.Account{Currency: "COP", Most: 2} }),
 		bank.OfPartner(wallet.OpenAccount, "auth_required", func(p *bank.Partner) wallet.Account { p.As(p.Server); return wallet.Account{} }))
 	bank.CheckRefusals(t, "wallet.", cases, bursary())

@@ -32,8 +32,8 @@ var TransferFunds = fsm.Command[Transfer, Moved]{
 	Words: fsm.Words{Title: "Transfer"},
 }
 
-func transfer(ctx *fsm.Context, c Transfer) (Moved, error) {
-	done, err := Move(ctx, &transferring, &c)
+func transfer(ctx *fsm.Context, c *Transfer) (Moved, error) {
+	done, err := Move(ctx, &transferring, c)
 	done.Frontend = settings.Frontend(ctx)
 	return done, err
 }

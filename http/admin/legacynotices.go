@@ -24,6 +24,7 @@ import (
 func (u upgrade) notices() []Notice {
 	return slices.Concat(
 		u.strandedPayouts(), u.singleSignOn(), u.firstCredential(),
+		u.seenKeys(),
 		u.unresumedRestores(), u.payoutAddresses(), u.importsByScripts(), u.keysForLines(),
 		u.qashStaff(), u.vaultsPayStaff(), u.depositAddresses(), u.virtuOZStaff(), u.myPayVerseFactors(), u.myPayVerseGrants(),
 		u.unknownFields(),

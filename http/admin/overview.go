@@ -123,7 +123,7 @@ func (a *area) overview(c *api.Call, _ api.Empty) (Overview, error) {
 	}
 	err := c.Read(func(v *store.View) error {
 		out.Alarms = alarmsIn(v)
-		out.Waiting = queuesIn(v)
+		out.Waiting = append(queuesIn(v), seenKeyQueues(v, store.TimeOf(c.Time()))...)
 		out.Links = linksIn(v)
 		out.Lists = listAges(v)
 		out.Todo = append(todo, checklist(v, own, members)...)

@@ -20,6 +20,8 @@ type Spec struct {
 	Scope string   // an API key needs it; without one the route takes no keys
 	// Permission decides in place of the Roles, which then only describe it.
 	Permission Permission
+	// ReplacesKey marks the route at which an API key replaces itself. It needs no scope, and admits keys that may do nothing else.
+	ReplacesKey bool
 	// AnyStatus lets a tenant read for a user of its own who is not active.
 	AnyStatus bool
 	// Audited puts each read on the record of operators, before anything is shown.

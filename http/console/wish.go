@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"iter"
 
 	"coffer/fsm/approval"
@@ -33,7 +34,7 @@ func (v *Visit) WishAsked(w approval.Wish) HTML {
 	}
 	if key, isKey := identity.FindKey(v.View, w.AskedBy); isKey {
 		app, _ := identity.Partner(v.View, w.Tenant, store.ID(key.Tenant))
-		name = "The credential “" + key.Name + "” of " + app.Name
+		name = "The credential “" + cmp.Or(key.Name, string(key.ID)) + "” of " + app.Name
 	}
 	return Text("%v asked %v. A second person must approve the request.", name, v.When(w.CreatedAt))
 }

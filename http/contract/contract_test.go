@@ -11,6 +11,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/virtuoz/rbac"
 	"coffer/http/api"
@@ -109,10 +110,24 @@ var impossible = map[string]bool{
 	// An account's debits never exceed its credits, which overflow first.
 	"aevion POST /api/qpaynet/withdraw 400 amount_overflow": true,
 	// The first call ends the key pair, so a second one gets 401 before anything looks at its Idempotency-Key.
-	"qash POST /api/v1/partner/key/replace 409 Idempotency-Key already used with different parameters": true,
+	"qash POST /api/v1/partner/key/replace 409 Idempotency-Key already used with different parameters":  true,
+	"mypayverse POST /api/v1/customers/key/replace 409 Idempotency key reused with a different payload": true,
 	// Only version 1 gives these, and the domains' tests of refusals reach them there.
 	"aevion POST /api/qgood/donations/{id}/refund 400 wallet_inactive":     true,
 	"aevion POST /api/qpaynet/admin/payouts/{id}/reject 400 wallet_closed": true,
+}
+
+// ofOldKeys are the routes on which only a key from before version 7 waits for an approver. No script can have such a key, so the
+// domains' tests of refusals reach these answers.
+var ofOldKeys = []string{
+	"POST /api/v1/user/deposit", "POST /api/v1/user/transfer", "POST /api/v1/user/payout",
+	"POST /tc/api/v1/direct-transfer", "POST /cn/api/v1/refunds", "POST /cn/api/v1/reversals",
+	"POST /pcs/api/v1/get-card-pan", "POST /pcs/api/v1/get-card-cvv", "POST /pcs/api/v1/get-card-expiry", "POST /pcs/api/v1/card-page-links",
+	"POST /pcs/api/v1/set-pin", "POST /pcs/api/v1/activate-card", "GET /pcs/api/v1/card-production",
+}
+
+func needsAnOldKey(e *endpoint, a api.Answer) bool {
+	return slices.Contains(ofOldKeys, e.name) && a == e.refusal(fsm.ErrApproverRequired.Code)
 }
 
 // missing fails for every declared answer that no test has seen.
@@ -150,6 +165,9 @@ func (c *apiContract) missing(t *testing.T) {
 			}
 			if a.Code == ledger.ErrNotReady.Code {
 				continue // The leader ends this state by itself within milliseconds of an upgrade, and nothing holds it back.
+			}
+			if needsAnOldKey(e, a) {
+				continue
 			}
 			name, class := e.answer(a.Status, a.Code), e.classOf(a)
 			if all++; !c.seen[name] && !impossible[name] && !e.ofAct(a) && (class == "" || !classes[class]) {

@@ -56,8 +56,22 @@ func submit[In, Out any](t testing.TB, n *node.Node, who fsm.Actor, command fsm.
 	return out
 }
 
-// qashPartner gives the partner of a name one more key; the first call creates it.
+// qashPartner gives the partner of a name one more key that works. In production the partner has to replace it for that.
 func qashPartner(t testing.TB, n *node.Node, name string) (fsm.Actor, http.Header) {
+	t.Helper()
+	issued, header := issueQashKey(t, n, name)
+	var isLimited bool
+	look(t, n, func(v *store.View) { isLimited = identity.LimitsExposedKeys(v) })
+	if !isLimited {
+		return issued, header
+	}
+	return drawQashKey(t, func(k identity.NewKey) (identity.Key, error) {
+		return identity.ReplaceOwnKey.Submit(askedBy(t, issued), n, k)
+	})
+}
+
+// issueQashKey lets an operator issue a key for the partner of a name; the first call creates that partner.
+func issueQashKey(t testing.TB, n *node.Node, name string) (fsm.Actor, http.Header) {
 	t.Helper()
 	var id store.ID
 	look(t, n, func(v *store.View) {
@@ -70,10 +84,15 @@ func qashPartner(t testing.TB, n *node.Node, name string) (fsm.Actor, http.Heade
 	if id == "" {
 		id = submit(t, n, qashOperator, identity.AddPartner, identity.NewPartner{Name: name}).ID
 	}
-	keys := wire.NewKeys(keyHashes(t))
-	k, text, err := keys.Create(identity.NewKey{Scopes: []string{wire.Scope}}, func(k identity.NewKey) (identity.Key, error) {
+	return drawQashKey(t, func(k identity.NewKey) (identity.Key, error) {
 		return identity.IssuePartnerKey.Submit(askedBy(t, qashOperator), n, identity.NewPartnerKey{Partner: id, Key: k})
 	})
+}
+
+func drawQashKey(t testing.TB, submit func(identity.NewKey) (identity.Key, error)) (fsm.Actor, http.Header) {
+	t.Helper()
+	keys := wire.NewKeys(keyHashes(t))
+	k, text, err := keys.Create(identity.NewKey{Scopes: []string{wire.Scope}}, submit)
 	if err != nil {
 		t.Fatal(err)
 	}

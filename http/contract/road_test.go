@@ -22,6 +22,7 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 	}
 	roads := map[string]func(*testing.T, *apiContract){
 		"credentials": walkCredentials,
+		"issued":      walkIssuedKeys,
 		"roles":       walkRoles,
 		"permissions": walkPermissions,
 		"factors":     walkPersonFactors,

@@ -24,6 +24,7 @@ var kept = map[string]string{
 	"client.delete_credential/1":  "Number",
 	"client.create_app/1":         "Name",
 	"client.create_credential/1":  "Name Scopes",
+	"client.reset_app/1":          "Number",
 	"clerk.do/1":                  "Command Payload Ledger Note",
 	"compliance.add_report/1":     "Jurisdiction Type Filed Subject",
 	"compliance.decide_kyc/1":     "User Status Note",

@@ -47,3 +47,24 @@ func AwaitingStaff[In, Out any](c fsm.Command[In, Out], prepare func(*App) In) R
 		return Submit(b, c, in)
 	})
 }
+
+// GoLiveWithOldKeys finalizes a bank of version 6 and enters production, so that staff count as having seen its partners' keys.
+func (b *Bank) GoLiveWithOldKeys() {
+	b.Helper()
+	b.FinalizeUpgrade()
+	b.EnterProduction()
+	b.Set(settings.Sandbox.Name, "0")
+	b.Set("QASH_BANK_ACCOUNT", "Qash SAS;0012345678;COLOCOBM")
+	b.Set("VAULTSPAY_BANK_ACCOUNT", "Example LLC;AE070331234567890123456;EXMPAEAD")
+}
+
+// OfSeenKey makes the Refusal of an input that needs an approver because staff may have seen the acting key.
+func OfSeenKey[In, Out any](c fsm.Command[In, Out], prepare func(*Bank) In) Refusal {
+	r := On(c.Name, fsm.ErrApproverRequired.Code, func(b *Bank) error {
+		in := prepare(b)
+		b.GoLiveWithOldKeys()
+		return Submit(b, c, in)
+	})
+	r.Version = 6
+	return r
+}

@@ -48,9 +48,10 @@ func DepositOf(r store.Reader, tenant, transaction string) (Deposit, bool) {
 // DepositFunds moves money from the settlement balance into a wallet of the acting user.
 // An external id that comes again answers the first deposit, or refuses other facts.
 var DepositFunds = fsm.Command[Order, Deposit]{
-	Name:    "settlement.deposit/1",
-	Rejects: fsm.Rejections{wallet.ErrNotFound, wallet.ErrRefConflict, ErrUncovered, ledger.ErrCurrency, ledger.ErrTooLarge, wallet.ErrInactive},
-	Words:   fsm.Words{Title: "Deposit"},
+	Name: "settlement.deposit/1",
+	Rejects: fsm.Rejections{wallet.ErrNotFound, wallet.ErrRefConflict, ErrUncovered, ledger.ErrCurrency, ledger.ErrTooLarge, wallet.ErrInactive,
+		fsm.ErrApproverRequired},
+	Words: fsm.Words{Title: "Deposit"},
 }
 
 var depositing = wallet.Operation{
@@ -81,7 +82,7 @@ func deposit(ctx *fsm.Context, c Order) (Deposit, error) {
 	d := Deposit{Transaction: ledger.SiblingOf(done.In, 0), Tenant: tenant, Order: c}
 	deposits.Put(ctx, d)
 	AddLine(ctx, tenant, done.Currency, d.Transaction)
-	return d, nil
+	return d, wallet.ApproveCredit(ctx, "", p.Wallet, done.Amount, done.Currency)
 }
 
 // Reverse is the input of ReverseDeposit.

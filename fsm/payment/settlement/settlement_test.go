@@ -29,6 +29,11 @@ func TestRefusals(t *testing.T) {
 		})
 	}
 	bank.CheckRefusals(t, "settlement.", []bank.Refusal{
+		bank.OfSeenKey(settlement.DepositFunds, func(b *bank.Bank) settlement.Order {
+			p := b.NewPartner().OnBankRail()
+			p.Book(payment.Funded, 100, "in")
+			return bank.Deposit(p.Pesos, 100, "")
+		}),
 		deposit("wallet_not_found", func(p partner) settlement.Order { p.NewPartner(); return bank.Deposit(p.Pesos, 1, "") }),
 		deposit("insufficient_settlement_balance", func(p partner) settlement.Order { return bank.Deposit(p.OnBankRail().Pesos, 1, "") }),
 		deposit("amount_overflow", func(p partner) settlement.Order {

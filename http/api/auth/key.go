@@ -142,6 +142,16 @@ func (k *Keys) Create(n identity.NewKey, submit func(identity.NewKey) (identity.
 	return key, k.Shown(key.ID) + drawn, nil
 }
 
+// Replace is Create for a command that replaces the calling key. A repeated request gets identity.ErrKeyReplaced and never the
+// new secret, because anybody with a copy of the old key could have sent it.
+func (k *Keys) Replace(submit func(identity.NewKey) (identity.Key, error)) (key identity.Key, text string, err error) {
+	key, text, err = k.Create(identity.NewKey{}, submit)
+	if err == nil && text == "" {
+		return identity.Key{}, "", identity.ErrKeyReplaced
+	}
+	return key, text, err
+}
+
 // Shown is the part of a key's text that is no secret.
 func (k *Keys) Shown(id store.ID) string { return k.Prefix + strings.TrimPrefix(string(id), k.ID+"_") }
 

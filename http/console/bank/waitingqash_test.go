@@ -18,6 +18,8 @@ func TestTwoOperatorsOfQashWorkOffTheirQueues(t *testing.T) {
 	partner := s.Postf("/admin/qash/partners", `{"name":%q}`, pagetest.Hostile).Data.Partner.ID
 	key := s.Postf("/admin/qash/partners/"+partner+"/keys", `{}`).Data
 	s.Header = http.Header{"X-Api-Key": {key.APIKey}, "X-Api-Secret": {key.APISecret}}
+	key = s.Postf("/partner/key/replace", `{}`).Data
+	s.Header = http.Header{"X-Api-Key": {key.APIKey}, "X-Api-Secret": {key.APISecret}}
 	user := s.Postf("/partner/users", `{"userType":"personal","email":"eva@example.org","countryCode":"CO"}`).Data.User.ID
 	inquiry := s.Postf("/partner/kyc", `{"userId":%q,"firstName":"Eva","lastName":%q,"email":"eva@example.org"}`, user, pagetest.Hostile)
 	s.SendBody(inquiry.VerificationURL, "multipart/form-data; boundary=b", []byte(strings.ReplaceAll(consoletest.PassportForm, "\n", "\r\n")))

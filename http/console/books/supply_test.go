@@ -23,6 +23,8 @@ func TestTheSupplyOfAPlatformHasWhatItsPartnersUsersBought(t *testing.T) {
 	entry := path.Base(ana.Get(consoletest.WaitingPath).Follows("Funding").Path)
 	consoletest.PartnerServer{Bank: b, Header: http.Header{"X-Admin-Token": {"b" + token}}}.Postf("/admin/qash/entries/"+entry+"/decision", `{"approve":true}`)
 	s.Header = http.Header{"X-Api-Key": {key.APIKey}, "X-Api-Secret": {key.APISecret}}
+	key = s.Postf("/partner/key/replace", `{}`).Data
+	s.Header = http.Header{"X-Api-Key": {key.APIKey}, "X-Api-Secret": {key.APISecret}}
 	user := s.Postf("/partner/users", `{"userType":"personal","email":"eva@example.org","countryCode":"CO"}`).Data.User.ID
 	inquiry := s.Postf("/partner/kyc", `{"userId":%q,"firstName":"Eva","lastName":"Ruiz","email":"eva@example.org"}`, user)
 	s.SendBody(inquiry.VerificationURL, "multipart/form-data; boundary=b", []byte(strings.ReplaceAll(consoletest.PassportForm, "\n", "\r\n")))

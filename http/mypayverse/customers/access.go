@@ -22,6 +22,11 @@ func (a *area) accessRoutes() []api.Route {
 		}),
 		api.Get("/{id}/access", a.grants, spec("People and keys of a customer", access.Refusals)),
 		api.Delete("/{id}/access/{accessId}", a.revoke, spec("Take a role, or end a key", access.RevokeAccess.Rejects).With(api.AcceptUnknown)),
+		api.Post("/key/replace", a.replaceKey, api.Spec{
+			Summary: "Replace the calling key by one that only the caller knows", ReplacesKey: true, Rejections: access.ReplaceKey.Rejects,
+			Description: "In production, a key that an administrator has made can make no other call. The calling key stops working at once, and a repeat " +
+				"never shows the new one. If the response is lost, an owner ends the new key and makes another.",
+		}),
 	}
 }
 
@@ -42,6 +47,8 @@ type grant struct {
 	ExpiresAt  api.Time    `json:"expiresAt,omitzero"`
 	LastUsedAt api.Time    `json:"lastUsedAt,omitzero" doc:"The latest write of a key, to five minutes"`
 	Token      string      `json:"token,omitzero" doc:"Shown this once"`
+
+	MustBeReplaced bool `json:"mustBeReplaced,omitzero" doc:"Only in the list. An administrator has seen the key, so it is limited until it is replaced"`
 }
 
 func (a *area) grant(c *api.Call, in grantRequest) (out wire.Reply[grant], err error) {
@@ -84,6 +91,15 @@ func (a *area) grantKey(c *api.Call, in grantRequest) (done access.Granted, toke
 	return done, token, err
 }
 
+func (a *area) replaceKey(c *api.Call, _ struct{}) (wire.Reply[grant], error) {
+	var done access.Granted
+	key, token, err := a.keys.Replace(func(drawn identity.NewKey) (_ identity.Key, err error) {
+		done, err = access.ReplaceKey.Submit(c, a.Proposer, drawn)
+		return done.Key, err
+	})
+	return wire.Success(grant{ID: done.Grant.ID, Role: done.Grant.Role, CreatedAt: api.Time(key.CreatedAt), ExpiresAt: api.Time(key.ExpiresAt), Token: token}), err
+}
+
 func (a *area) grants(c *api.Call, in named) (wire.Reply[[]grant], error) {
 	list := []grant{}
 	err := c.Read(func(v *store.View) error {
@@ -96,7 +112,7 @@ func (a *area) grants(c *api.Call, in named) (wire.Reply[[]grant], error) {
 			k, _ := identity.FindKey(v, g.Holder)
 			list = append(list, grant{
 				ID: g.ID, Email: texts.Text(u.Address), Name: texts.Text(k.Name), Role: g.Role,
-				CreatedAt: api.Time(g.CreatedAt), ExpiresAt: api.Time(k.ExpiresAt), LastUsedAt: api.Time(k.LastUsed),
+				CreatedAt: api.Time(g.CreatedAt), ExpiresAt: api.Time(k.ExpiresAt), LastUsedAt: api.Time(k.LastUsed), MustBeReplaced: k.MustBeReplaced(v),
 			})
 		}
 		return nil

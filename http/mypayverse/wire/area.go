@@ -23,6 +23,9 @@ func Area(name, tag string, routes ...[]api.Route) api.Area {
 	for i := range a.Routes {
 		spec := &a.Routes[i].Spec
 		spec.Auth, spec.Scope, spec.Permission = Bearer, access.Scope, access.Session{}
+		if spec.ReplacesKey {
+			spec.Auth = anyBearer
+		}
 		spec.Rejections = spec.Rejections.And(identity.ErrWeakSession)
 		if a.Routes[i].Writes() {
 			spec.Accepts = append(spec.Accepts, CustomerField)

@@ -14,7 +14,10 @@ import (
 )
 
 // Bearer wants a person's token or a customer's key.
-var Bearer = api.Bearer.Refusing(identity.KeyRejections...)
+var Bearer = anyBearer.Refusing(identity.ErrMustReplace)
+
+// anyBearer also takes a key that can only replace itself.
+var anyBearer = api.Bearer.Refusing(identity.KeyRejections...)
 
 // NewTokensOn is NewTokens with the clock by which the tokens expire.
 func NewTokensOn(now func() time.Time, key string) (*auth.Tokens, error) {

@@ -77,6 +77,8 @@ var codes = api.Codes{
 	identity.ErrSuspended.Code:       forbidden,
 	identity.ErrInvalidKey.Code:      unauthorized,
 	identity.ErrScopeMissing.Code:    unauthorized,
+	identity.ErrMustReplace.Code:     {Status: http.StatusForbidden, Code: "Replace this key first, with POST /api/v1/customers/key/replace"},
+	identity.ErrKeyReplaced.Code:     {Status: http.StatusUnauthorized, Code: "Key already replaced; unless you have the new one, ask an owner at once to end it and to make another"},
 	identity.ErrSecondPerson.Code:    forbidden,
 	identity.ErrCodeRequired.Code:    {Status: http.StatusUnauthorized, Code: api.CodeWeakSession, Message: "Send a new code from your authenticator app. Each code works only once."},
 	identity.ErrFactorActive.Code:    {Status: http.StatusConflict, Code: "There is a second factor already"},

@@ -13,7 +13,8 @@ func (a *area) keyRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/partners/{partnerId}/keys", a.issueKey, api.Spec{
 			Summary: "Issue a key pair", Auth: wire.Operator, Status: http.StatusCreated,
-			Description: "In production, a key needs a second person, unless it is the first key of a partner that has no money. " +
+			Description: "In production, the pair can only replace itself, with POST /api/v1/partner/key/replace. " +
+				"It needs a second person, unless it is the first key of a partner that has no money. " +
 				"The request then gets 403 and stays pending for seven days. A colleague sends the same request with their own token, and gets the key.",
 			Rejections: identity.IssuePartnerKey.Rejects, NotFound: identity.ErrNoPartner,
 		}),
@@ -36,15 +37,16 @@ func (a *area) issueKey(c *api.Call, in ofPartner) (wire.Data[keyPair], error) {
 }
 
 type keyView struct {
-	ID         store.ID `json:"keyId"`
-	Key        string   `json:"apiKey"`
-	CreatedAt  api.Time `json:"createdAt"`
-	LastUsedAt api.Time `json:"lastUsedAt" nullable:"true" doc:"For a write, to five minutes"`
-	RevokedAt  api.Time `json:"revokedAt" nullable:"true"`
+	ID             store.ID `json:"keyId"`
+	Key            string   `json:"apiKey"`
+	CreatedAt      api.Time `json:"createdAt"`
+	LastUsedAt     api.Time `json:"lastUsedAt" nullable:"true" doc:"For a write, to five minutes"`
+	RevokedAt      api.Time `json:"revokedAt" nullable:"true"`
+	MustBeReplaced bool     `json:"mustBeReplaced,omitzero" doc:"Staff may know the secret, so the key is limited until the partner replaces it"`
 }
 
 func (a *area) keyOf(k identity.Key) keyView {
-	return keyView{k.ID, a.keys.Shown(k.ID), api.Time(k.CreatedAt), api.Time(k.LastUsed), api.Time(k.RevokedAt)}
+	return keyView{ID: k.ID, Key: a.keys.Shown(k.ID), CreatedAt: api.Time(k.CreatedAt), LastUsedAt: api.Time(k.LastUsed), RevokedAt: api.Time(k.RevokedAt)}
 }
 
 type keyList struct {
@@ -57,7 +59,11 @@ func (a *area) listKeys(c *api.Call, in ofPartner) (wire.Data[keyList], error) {
 		if _, ok := identity.Partner(v, identity.Qash, in.Partner); !ok {
 			return identity.ErrNoPartner
 		}
-		out.Keys, _ = api.List(identity.Keys(v, string(in.Partner), ""), identity.MaxKeys, a.keyOf)
+		out.Keys, _ = api.List(identity.Keys(v, string(in.Partner), ""), identity.MaxKeys, func(k identity.Key) keyView {
+			view := a.keyOf(k)
+			view.MustBeReplaced = k.MustBeReplaced(v)
+			return view
+		})
 		return nil
 	})
 	return wire.OK(out), err

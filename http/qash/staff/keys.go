@@ -20,8 +20,15 @@ func keyTable(v *console.Visit, tenant string, keys *auth.Keys) console.Table {
 	issued, _ := store.Collect(identity.Keys(v.View, tenant, ""), identity.MaxKeys)
 	for _, k := range issued {
 		shown, state := console.Mono(keys.Shown(k.ID)), console.HTML("Active")
-		if k.RevokedAt != 0 {
+		switch {
+		case k.ReplacedBy != "":
+			state = console.Text("Replaced %v by %v", v.Time(k.RevokedAt), console.Mono(keys.Shown(k.ReplacedBy)))
+		case k.RevokedAt != 0:
 			state = console.Text("Revoked %v", v.Time(k.RevokedAt))
+		case k.OnlyReplacesItself(v.View):
+			state = "Can only replace itself"
+		case k.MustBeReplaced(v.View):
+			state = "Needs approvals until it is replaced"
 		}
 		table.Add(shown, v.Time(k.CreatedAt), cmp.Or(v.Time(k.LastUsed), "Never"), state)
 		if k.RevokedAt == 0 && v.Holds(identity.QashOperator) {
@@ -59,8 +66,10 @@ func issueKey(v *console.Visit) (api.Responder, error) {
 	if issued.Data.APISecret == "" {
 		return v.Done(back, "<b>This key was already issued, and its secret cannot be shown again.</b> If you do not have the secret, revoke the key and issue another."), nil
 	}
+	lead := console.Text("Copy the secret now. It will not be shown again. The partner then replaces the key with %v, and in production can make no other call with it. %v",
+		console.Mono("POST /api/v1/partner/key/replace"), console.Link(back, "Back to the partner"))
 	return v.Answer(http.StatusOK, console.Content{
-		Headline: "The key is issued", Lead: console.Text("Copy the secret now. It will not be shown again. %v", console.Link(back, "Back to the partner")),
+		Headline: "The key is issued", Lead: lead,
 		Blocks: []console.Block{console.Code{Label: "Key", Text: issued.Data.APIKey}, console.Code{Label: "Secret", Text: issued.Data.APISecret}},
 	}), nil
 }

@@ -25,7 +25,8 @@ func (a *area) moneyRoutes() []api.Route {
 		api.Post("/transfer", a.transfer, api.Spec{
 			Summary: "Move money to an account of any active user of the partner", Auth: wire.User, Status: http.StatusCreated,
 			Rejections: fsm.Rejections{wallet.ErrSameWallet, wallet.ErrSenderNotFound, wallet.ErrReceiverNotFound, wallet.ErrReceiverInactive,
-				wallet.ErrSenderInactive, ledger.ErrCurrency, ledger.ErrInsufficient, ledger.ErrTooLarge},
+				wallet.ErrSenderInactive, ledger.ErrCurrency, ledger.ErrInsufficient, ledger.ErrTooLarge, fsm.ErrApproverRequired},
+			Words: wire.Stopped,
 		}),
 	}
 }

@@ -30,8 +30,9 @@ var (
 
 // Who may call a route (contract, section 1). AnyUser goes with api.Spec.AnyStatus.
 var (
-	Partner  = api.Require(partnerScheme).Saying(codeNoKey).Refusing(identity.ErrInvalidKey)
-	AnyUser  = api.Require(userScheme).Saying(codeNoKey).Refusing(identity.ErrInvalidKey, errNoToken, errBadToken, identity.ErrForeignUser)
+	AnyKey   = api.Require(partnerScheme).Saying(codeNoKey).Refusing(identity.ErrInvalidKey) // also one that can only replace itself
+	Partner  = AnyKey.Refusing(identity.ErrMustReplace)
+	AnyUser  = api.Require(userScheme).Saying(codeNoKey).Refusing(identity.ErrInvalidKey, identity.ErrMustReplace, errNoToken, errBadToken, identity.ErrForeignUser)
 	User     = AnyUser.Refusing(identity.ErrNotActive)
 	Operator = api.Require(operatorScheme)
 )

@@ -50,6 +50,8 @@ var codes = api.Codes{
 
 	codeNoKey:                     {Status: http.StatusUnauthorized, Code: "Missing partner credentials"},
 	identity.ErrInvalidKey.Code:   {Status: http.StatusUnauthorized, Code: "Invalid partner credentials"},
+	identity.ErrMustReplace.Code:  {Status: http.StatusForbidden, Code: "Replace this key pair first, with POST /api/v1/partner/key/replace"},
+	identity.ErrKeyReplaced.Code:  {Status: http.StatusUnauthorized, Code: "Key pair already replaced; unless you have the new one, ask the operator at once to revoke it and to issue another"},
 	errNoToken.Code:               {Status: http.StatusUnauthorized, Code: "Missing user token"},
 	errBadToken.Code:              {Status: http.StatusUnauthorized, Code: "Invalid or expired user token"},
 	identity.ErrForeignUser.Code:  {Status: http.StatusForbidden, Code: "User does not belong to this partner"},
@@ -108,8 +110,14 @@ var codes = api.Codes{
 
 var suspended = api.Answer{Status: http.StatusForbidden, Code: "User account is suspended"}
 
-// Stopped is how a partner hears that no money may leave: in the words for a suspended user, which say nothing of screening.
-var Stopped = api.Codes{wallet.ErrInactive.Code: suspended}
+// Stopped is how a partner hears that no money may move. The words for a suspended user say nothing of screening.
+var Stopped = api.Codes{
+	wallet.ErrInactive.Code: suspended,
+	fsm.ErrApproverRequired.Code: {
+		Status: http.StatusForbidden,
+		Code:   "Replace this key pair with POST /api/v1/partner/key/replace, or repeat the request once the operator has approved <approvalId>",
+	},
+}
 
 // NameConflict names the member whose value was used before, if an error says that one was.
 func NameConflict(field string, err error) error {

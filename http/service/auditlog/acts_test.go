@@ -17,7 +17,7 @@ import (
 // unrecorded lists, by domain, the commands that only customers, keys and nodes send, or that stay
 // off the record as steps of another one. A new command gets a sentence, or a place here.
 var unrecorded = map[string]string{
-	"access":   "claim_account",
+	"access":   "claim_account replace_key",
 	"account":  "close_days open",
 	"approval": "expire",
 	"archive":  "add_file keep release",
@@ -25,7 +25,7 @@ var unrecorded = map[string]string{
 		"remove_virtual_account set_virtual_account",
 	"card":       "charge issue refund renew report revoke",
 	"clearing":   "authorize clear decide expire open_dispute refund reverse set_controls set_limit set_security",
-	"client":     "claim_nonce log_in refresh use_key_pair",
+	"client":     "claim_nonce log_in refresh replace_credential use_key_pair",
 	"compliance": "submit_kyc",
 	"custody":    "attend_due ingest request",
 	"donation":   "donate start_campaign",
@@ -36,7 +36,7 @@ var unrecorded = map[string]string{
 	"governance": "decide vote",
 	"holder":     "delete hand_in register state_address state_personal update",
 	"hotwallet":  "expire note observe pin rewind sign",
-	"identity":   "apply confirm_factor create_key delete_account destroy_data_keys enrol offer_factor prove_address record_failure redeem_otp register remove_factor rename replace_own_key replace_password request_letter request_otp reset_by_otp revoke_key revoke_others revoke_session set_password start_session start_verified",
+	"identity":   "apply confirm_factor create_key delete_account destroy_data_keys enrol offer_factor prove_address record_failure redeem_otp register remove_factor rename replace_password request_letter request_otp reset_by_otp revoke_key revoke_others revoke_session set_password start_session start_verified",
 	"issuing":    "activate apply_conversion attend_due block change_account close decide_conversion decline_report enrol file_report issue make_link produce renew replace resume reveal reveal_batch review_report set_pin toggle_freeze track_delivery track_manufacturing use_link",
 	"kyc":        "expire submit",
 	"ledger":     "append_external expire_hold index_lines set_calendar",

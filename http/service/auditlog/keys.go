@@ -55,7 +55,7 @@ func writeScopes(s *sentence, path string) {
 // credentialName adds a credential's name to its id, so that a reader can find the record of who created it.
 func (r *Reader) credentialName(id string) string {
 	k, _ := identity.FindKey(r.View, store.ID(usable(id)))
-	if k.Name == "" {
+	if k.Name == "" || identity.Within(r.View, k.Tenant, identity.MyPayVerse) { // There the name is encrypted.
 		return "Credential " + id
 	}
 	return "Credential “" + k.Name + "” (" + id + ")"

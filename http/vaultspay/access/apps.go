@@ -39,10 +39,16 @@ type appRequest struct {
 	Scopes []string `json:"scopes" null:"strict" validate:"omitempty,min=1,max=11,unique,dive,oneof=read issuing transfer reveal cardpage fulfilment kyc treasury network admin platform" doc:"All but treasury, network and platform unless given"`
 }
 
-func (d *Door) createApp(c *api.Call, in appRequest) (appView, error) {
-	if in.Scopes == nil {
-		in.Scopes = []string{wire.Read, wire.Issuing, wire.Transfer, wire.Reveal, wire.CardPage, wire.Fulfilment, wire.KYC, wire.Admin}
+// scopesOfApp returns the scopes of an app's first credential, which are the usual ones unless the request names any.
+func scopesOfApp(named []string) []string {
+	if named != nil {
+		return named
 	}
+	return []string{wire.Read, wire.Issuing, wire.Transfer, wire.Reveal, wire.CardPage, wire.Fulfilment, wire.KYC, wire.Admin}
+}
+
+func (d *Door) createApp(c *api.Call, in appRequest) (appView, error) {
+	in.Scopes = scopesOfApp(in.Scopes)
 	secret, err := d.Tokens.New(secretPrefix, secretBytes)
 	if err != nil {
 		return appView{}, err

@@ -13,7 +13,8 @@ func (d *Door) credentialRoutes() []api.Route {
 		api.Post("/credentials", d.createCredential, api.Spec{
 			Summary: "Create a credential", Scope: wire.Admin, Rejections: client.CreateCredential.Rejects,
 			Description: "In production, the operator's staff approve a credential with the scope network, and one of the first app that can " +
-				"send money or work with cards. The request gets the code 1205 until then. Send the same request again within seven days of the approval.",
+				"send money or work with cards. The request gets the code 1205 until then. Send the same request again within seven days of the approval. " +
+				"Such a credential can only replace itself, with replace-credential.",
 		}),
 		api.Get("/credentials", d.listCredentials, api.Spec{Summary: "List credentials", Scope: wire.Admin}),
 		api.Delete("/credentials/{id}", d.deleteCredential, api.Spec{
@@ -31,12 +32,14 @@ type credentialView struct {
 	LastUsedAt wire.Time `json:"lastUsedAt" nullable:"true" doc:"For a login or a write, to five minutes"`
 	CreatedAt  wire.Time `json:"createdAt"`
 	Secret     string    `json:"clientSecret,omitempty" doc:"Only in the first answer"`
+
+	MustBeReplaced bool `json:"mustBeReplaced,omitzero" doc:"Only in the list. Staff may know the secret, so the credential is limited until it is replaced"`
 }
 
 // credentialOf shows the secret if it is the credential's: a repeated request has drawn another.
 func (d *Door) credentialOf(c client.Credential, secret string) credentialView {
 	k := &c.Key
-	view := credentialView{c.Number, k.Name, string(k.ID), k.Scopes, wire.Time(k.ExpiresAt), wire.Time(k.LastUsed), wire.Time(k.CreatedAt), ""}
+	view := credentialView{c.Number, k.Name, string(k.ID), k.Scopes, wire.Time(k.ExpiresAt), wire.Time(k.LastUsed), wire.Time(k.CreatedAt), "", false}
 	if d.Tokens.Matches(k.Hash, secret) {
 		view.Secret = secret
 	}
@@ -72,7 +75,11 @@ func (d *Door) listCredentials(c *api.Call, in wire.Paging) (out wire.List[crede
 	err = c.Read(func(v *store.View) error {
 		out = wire.Slice(v, in, client.Credentials(v, c.Actor().Tenant),
 			func(row client.Credential) store.Time { return row.Key.CreatedAt },
-			func(row client.Credential) credentialView { return d.credentialOf(row, "") })
+			func(row client.Credential) credentialView {
+				view := d.credentialOf(row, "")
+				view.MustBeReplaced = row.Key.MustBeReplaced(v)
+				return view
+			})
 		return nil
 	})
 	return out, err

@@ -74,6 +74,7 @@ func given(s api.Services, name string) string {
 func (d *Door) Areas() []api.Area {
 	words := wire.Words{
 		identity.ErrBadCredentials: wire.InvalidCredentials, client.ErrBadToken: wire.TokenInvalid,
+		identity.ErrMustReplace: wire.ReplacementRequired, identity.ErrKeyReplaced: wire.AlreadyReplaced,
 		identity.ErrNoKey: wire.ResourceNotFound, identity.ErrNoPartner: wire.ResourceNotFound,
 		identity.ErrTooManyKeys: wire.InvalidState.At("name", fmt.Sprintf("the app already has the maximum of %d credentials; delete one first", identity.MaxAppKeys)),
 		client.ErrLastAdmin:     wire.InvalidState.At("id", "is the app's last credential with the admin scope; create another one first"),
@@ -81,7 +82,7 @@ func (d *Door) Areas() []api.Area {
 	}
 	return []api.Area{
 		wire.Area("service", "/v1", "Access", nil, []api.Route{api.Get("/ping", ping, api.Spec{Summary: "Health", Scope: wire.None, Read: fsm.Stale})}),
-		wire.Area("access", "/as/api/v1", "Access", words, d.keys.routes(), d.loginRoutes(), d.credentialRoutes(), d.appRoutes()),
+		wire.Area("access", "/as/api/v1", "Access", words, d.keys.routes(), d.loginRoutes(), d.credentialRoutes(), d.appRoutes(), d.replacementRoutes()),
 	}
 }
 

@@ -3,6 +3,7 @@ package cards
 import (
 	"fmt"
 
+	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/product/vaultspay/issuing"
 	"coffer/http/api"
@@ -28,7 +29,9 @@ func (a *area) revealRoutes() []api.Route {
 		reveal(a, issuing.ItsPAN, "Show the number of a card", func(s *subject) panView { return panView{s.pan()} }),
 		reveal(a, issuing.ItsCVV, "Show the CVV of a card", func(s *subject) cvvView { return cvvView{s.keys.CVV(s.pan(), &s.card)} }),
 		reveal(a, issuing.ItsExpiry, "Show the expiry of a card", func(s *subject) expiryView { return expiryView{s.card.Expiry.String()} }),
-		api.Get("/card-production", a.production, api.Spec{Summary: "List the cards to be made, with their data", Scope: wire.Fulfilment}),
+		api.Get("/card-production", a.production, api.Spec{
+			Summary: "List the cards to be made, with their data", Scope: wire.Fulfilment, Rejections: fsm.Rejections{fsm.ErrApproverRequired},
+		}),
 	}
 }
 

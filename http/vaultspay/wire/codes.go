@@ -20,6 +20,8 @@ const (
 	Forbidden               Code = 1104
 	DeviceMismatch          Code = 1105
 	AppSuspended            Code = 1106
+	ReplacementRequired     Code = 1107
+	AlreadyReplaced         Code = 1108
 	MissingHeader           Code = 1120
 	EncryptionRequired      Code = 1121
 	DecryptionFailed        Code = 1122
@@ -75,6 +77,8 @@ var table = map[Code]struct {
 	Forbidden:               {403, "FORBIDDEN", "The credential lacks the scope that this request needs."},
 	DeviceMismatch:          {403, "DEVICE_MISMATCH", "The x-device-id header does not name the app that the credential belongs to."},
 	AppSuspended:            {403, "APP_SUSPENDED", "The app is suspended. Contact the operator."},
+	ReplacementRequired:     {403, "REPLACEMENT_REQUIRED", "The operator's staff may know this credential, so it can only replace itself. Send it to POST /as/api/v1/replace-credential."},
+	AlreadyReplaced:         {401, "ALREADY_REPLACED", "This credential was already replaced. Unless you have the new one, ask the operator at once to end it and to issue another."},
 	MissingHeader:           {400, "MISSING_HEADER", "A required header is missing."},
 	EncryptionRequired:      {400, "ENCRYPTION_REQUIRED", "The request must be encrypted with a session key. Send the nonce in x-session-nonce, and the encrypted session key in x-auth-signature."},
 	DecryptionFailed:        {400, "DECRYPTION_FAILED", "The request body cannot be decrypted. Check the session key and x-session-nonce."},

@@ -66,7 +66,7 @@ func (envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
 	}
 	if p.Code == fsm.ErrApproverRequired.Code {
 		out.Message = "The request is pending until a member of the operator's staff approves it in the console. " +
-			"The approval carries it out, except that you must send a request for a credential or an app again."
+			"The approval carries out a bank entry, a credit limit or the decision of a dispute. Send any other request again after it."
 	}
 	dst, _ = binding.AppendJSON(dst, out) // valid text always encodes
 	return dst

@@ -42,6 +42,7 @@ func (q *qashAPI) open() {
 		}
 		q.admin(0).post("/partners", object{"name": fmt.Sprint("Partner ", i)}, &made)
 		q.admin(0).post("/partners/"+made.Data.Partner.ID+"/keys", object{}, &made)
+		q.callerOf("/api/v1", "X-Api-Key", made.Data.APIKey, "X-Api-Secret", made.Data.APISecret).post("/partner/key/replace", object{}, &made)
 		p := &partner{id: made.Data.Partner.ID, caller: q.callerOf("/api/v1", "X-Api-Key", made.Data.APIKey, "X-Api-Secret", made.Data.APISecret)}
 		p.get("/partner/settlement", &made)
 		p.reference = made.Data.PayIn.Reference

@@ -108,6 +108,11 @@ func (w *world) finalize() {
 	}
 	w.must(w.first.FinalizeUpgrade(w.ctx, admin.Finalize{Version: int64(fsm.NewestVersion)}))
 	w.isUnfinalized = false
+	for who := range w.logins {
+		if strings.HasPrefix(who, vaultsPay) {
+			delete(w.logins, who) // The next login replaces the credential.
+		}
+	}
 	w.meetings.noteOnAllOpen(upgrades)
 }
 

@@ -5,6 +5,7 @@ import (
 	"crypto/x509"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,7 +14,11 @@ import (
 )
 
 // credential is one of an app's logins.
-type credential struct{ ClientID, ClientSecret string }
+type credential struct {
+	ClientID, ClientSecret string
+	// successor is set for a credential that staff have seen. It is zero until the credential is replaced.
+	successor *credential
+}
 
 // vaultsPayAPI is the first app. It gives each customer an account in dirhams, and a plastic card.
 type vaultsPayAPI struct {
@@ -49,9 +54,26 @@ type made = data[struct {
 func (v *vaultsPayAPI) as(who credential) caller {
 	return v.door.bearing(v.token(vaultsPay+who.ClientID, 10*time.Minute, func() string {
 		var session data[struct{ AccessToken string }]
-		v.door.post("/as/api/v1/saas-login", object{"clientId": who.ClientID, "clientSecret": who.ClientSecret}, &session)
+		v.door.post("/as/api/v1/saas-login", v.replaced(who).body(), &session)
 		return session.Data.AccessToken
 	}))
+}
+
+func (c credential) body() object {
+	return object{"clientId": c.ClientID, "clientSecret": c.ClientSecret}
+}
+
+// replaced returns the credential to log in with. It tries the replacement at each login, because version 6 has none, and a
+// restore may have forgotten it.
+func (v *vaultsPayAPI) replaced(who credential) credential {
+	if who.successor == nil || v.isUnfinalized && v.restores == 0 {
+		return who
+	}
+	var own data[credential]
+	if v.door.post("/as/api/v1/replace-credential", who.body(), &own, "ALREADY_REPLACED") {
+		*who.successor = own.Data
+	}
+	return *who.successor
 }
 
 // post is a call of the app. The path lacks /api/v1, as in pcs/cards.
@@ -112,6 +134,10 @@ func (v *vaultsPayAPI) newCredential(scopes ...string) credential {
 	if !v.as(v.first).post("/as/api/v1/credentials", in, &issued, awaitsStaff) {
 		v.approveRequest("Allow the key")
 		v.as(v.first).post("/as/api/v1/credentials", in, &issued)
+	}
+	if slices.Contains(scopes, "transfer") {
+		issued.Data.successor = new(credential)
+		v.replaced(issued.Data)
 	}
 	return issued.Data
 }

@@ -24,7 +24,7 @@ const plain = new Client({ url: env.URL, app: 17, witness });
 export const visitor = production ? await plain.encrypted() : plain;
 export const refused = (code, call) => assert.rejects(call, { code });
 
-// The first credential only creates the others. In production, staff approve each one that can move money.
+// The first credential only creates the others. In production, staff approve each one that can move money, and its holder replaces it.
 const first = await visitor.login({ clientId: env.VAULTSPAY_CLIENT_ID, clientSecret: env.VAULTSPAY_CLIENT_SECRET });
 const spending = ['issuing', 'transfer', 'reveal', 'cardpage', 'fulfilment', 'network'];
 if (production) await staff.invite();
@@ -34,6 +34,9 @@ export async function colleague(...scopes) {
   if (production && scopes.some(scope => spending.includes(scope))) {
     await refused(1205, create());
     await staff.approve();
+    const { clientId, clientSecret } = await create();
+    await refused(1107, visitor.login({ clientId, clientSecret }));
+    return visitor.login(await visitor.post('/as/api/v1/replace-credential', { clientId, clientSecret }));
   }
   return visitor.login(await create());
 }

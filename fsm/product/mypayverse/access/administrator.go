@@ -14,20 +14,25 @@ func administratorsTakeTwo(r store.Reader) bool {
 	return settings.InProduction(r) && !legacyAdministratorActsAlone(r)
 }
 
-// administratorBehind returns the administrator who may be acting through a person's account, or an empty id. A former
-// administrator counts too: they are recognized by having let somebody in without ever having had a role in the customer.
+// administratorBehind returns the administrator who may be acting through a person's account, or an empty id.
 func administratorBehind(r store.Reader, customer, user store.ID) store.ID {
 	line := lineOf(r, customer, user)
 	if len(line) == 0 || !administratorsTakeTwo(r) {
 		return ""
 	}
 	first := line[len(line)-1]
-	key := store.PairOf(first, customer)
-	hasHadRole := sponsors.Has(r, key) || grants.Has(r, key)
-	if hasHadRole && !administers(r, first) {
+	if !isOrWasAdministrator(r, customer, first) {
 		return ""
 	}
 	return first
+}
+
+// isOrWasAdministrator is asked about somebody who has acted in a customer. A former administrator is recognized by never having
+// had a role in it.
+func isOrWasAdministrator(r store.Reader, customer, user store.ID) bool {
+	key := store.PairOf(user, customer)
+	hasHadRole := sponsors.Has(r, key) || grants.Has(r, key)
+	return !hasHadRole || administers(r, user)
 }
 
 // ActsForAdministrator reports whether one administrator alone may be behind an actor in a customer. It is false in

@@ -99,10 +99,10 @@ func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
 	}
 	if c.Email == "" {
 		c.Key.Scopes = []string{Scope}
-		if done.Key, err = identity.AddKey(ctx, c.Key, identity.Key{Tenant: string(c.Customer)}); err != nil {
+		if done.Key, err = identity.AddKey(ctx, c.Key, identity.Key{Tenant: string(c.Customer), Exposure: exposure(ctx)}); err != nil {
 			return Granted{}, ErrFull
 		}
-		g.Holder, g.ID = done.Key.ID, done.Key.ID[len(c.Key.Prefix)+1:][:identity.ShortDigits] // so payouts name it alike
+		g.Holder, g.ID = done.Key.ID, grantID(done.Key.ID, c.Key.Prefix)
 		g.IsKeyOfTwo = byTwo && administratorsTakeTwo(ctx)
 	} else {
 		noteSponsor(ctx, c.Customer, g.Holder, c.Role, byTwo)

@@ -18,7 +18,10 @@ func Module() fsm.Module {
 			Bound:   []store.Shape{grants},
 			Unbound: []store.Shape{proposed, sponsors},
 		},
-		Commands:   []fsm.Handler{fsm.Handle(GrantAccess, grant), fsm.Handle(RevokeAccess, revoke), fsm.Handle(ClaimAccount, claimAccount)},
+		Commands: []fsm.Handler{
+			fsm.Handle(GrantAccess, grant), fsm.Handle(RevokeAccess, revoke), fsm.Handle(ReplaceKey, replaceKey), fsm.Handle(ClaimAccount, claimAccount),
+		},
+		Listens:    []fsm.Listener{fsm.ChecksSwitchedOn.Listen(markSeenKeys)},
 		Invariants: []fsm.Invariant{{Name: "roles in customers belong to people or to their own keys", Check: grantsHeld}},
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
+	"coffer/fsm/identity"
 	"coffer/fsm/product/mypayverse/access"
 	"coffer/store"
 )
@@ -78,6 +79,9 @@ func Pay(ctx *fsm.Context, o Order) (Transaction, error) {
 
 // administratorRemark makes the payout wait for a second person if one administrator may be behind its author.
 func (b *books) administratorRemark() string {
+	if identity.ActsWithSeenKey(b.ctx) {
+		return "The payout was requested with a key that an administrator has seen; replace it with POST /api/v1/customers/key/replace"
+	}
 	if !access.ActsForAdministrator(b.ctx, b.ctx.Actor, store.ID(b.ID)) {
 		return ""
 	}

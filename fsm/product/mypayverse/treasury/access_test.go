@@ -68,6 +68,15 @@ func TestEveryRejectionOfAccessIsReached(t *testing.T) {
 		guarded(access.GrantAccess, access.ErrNoCustomer, access.Approver, key),
 		guarded(access.RevokeAccess, access.ErrNoCustomer, access.Payer, owner),
 		[]bank.Refusal{
+			on(access.ReplaceKey, identity.ErrForbidden, func(*firm) identity.NewKey { return identity.NewKey{} }),
+			on(access.ReplaceKey, identity.ErrKeyReplaced, func(f *firm) identity.NewKey {
+				issued := fsmtest.Must(f.Machine, access.GrantAccess, f.NewKey(access.Payer)).Key
+				f.EnterProduction()
+				f.As(issued.Actor())
+				own := identity.NewKey{Prefix: "mpv", Hash: "own"}
+				fsmtest.Must(f.Machine, access.ReplaceKey, own)
+				return own
+			}),
 			on(access.GrantAccess, access.ErrRole, func(f *firm) access.NewGrant { return f.NewKey(access.Owner) }),
 			on(access.GrantAccess, identity.ErrNoUser, olga, func(f *firm) { f.Applies("olga") }),
 			on(access.GrantAccess, access.ErrLastOwner, olga, func(f *firm) { owner(f) }),

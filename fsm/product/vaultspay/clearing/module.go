@@ -21,7 +21,8 @@ func Module() fsm.Module {
 		},
 		Commands: []fsm.Handler{
 			ofNetwork(Authorize, authorize), fsm.Handle(Decide, decide), fsm.Handle(Expire, expire),
-			ofNetwork(Clear, clearOnce), ofNetwork(Reverse, reverseOrWait), ofNetwork(Refund, once(refund)),
+			ofNetwork(Clear, clearOnce),
+			ofNetwork(Reverse, givingBack("reversal", reverseOrWait)), ofNetwork(Refund, givingBack("refund", once(refund))),
 			fsm.Handle(SetSecurity, setSecurity), fsm.Handle(SetControls, setControls), fsm.Handle(SetLimit, setLimit),
 			fsm.Handle(OpenDispute, openDispute), fsm.Handle(DecideDispute, decideDispute),
 		},

@@ -9,7 +9,7 @@ import (
 // Refund posts what a merchant gives back, on a record of its own. With an authorization it
 // goes to the account that has paid, and is held to what was cleared: a hold may end without a posting.
 var Refund = fsm.Command[Message, Answer]{
-	Name: "clearing.refund/1", Rejects: unbookable,
+	Name: "clearing.refund/1", Rejects: unbookable.And(fsm.ErrApproverRequired),
 	Words: fsm.Words{Title: "Card refund"},
 }
 

@@ -98,6 +98,18 @@ func TestEveryRejectionIsReached(t *testing.T) {
 		ofRules(clearing.SetLimit, clearing.NewLimit{Card: 1}), []bank.Refusal{
 			bank.OfFirstCredential(clearing.Authorize), bank.OfFirstCredential(clearing.Clear),
 			bank.OfFirstCredential(clearing.Reverse), bank.OfFirstCredential(clearing.Refund),
+			bank.OfSeenKey(clearing.Reverse, func(b *bank.Bank) clearing.Message {
+				s := shopIn(b)
+				s.As(s.Second)
+				return s.after(s.authorize(s.purchase(100, "AED")).Number, 100)
+			}),
+			bank.OfSeenKey(clearing.Refund, func(b *bank.Bank) clearing.Message {
+				s := shopIn(b)
+				s.As(s.Second)
+				paid := s.authorize(s.purchase(100, "AED")).Number
+				must(s, clearing.Clear, s.after(paid, 100))
+				return s.after(paid, 100)
+			}),
 			refused(clearing.DecideDispute, fsm.ErrApproverRequired, func(s *shop) clearing.Ruling {
 				paid := s.authorize(s.purchase(100, "AED"))
 				fsmtest.Must(s.Machine, clearing.Clear, clearing.Message{Reference: "clearing", Authorization: paid.Number, Money: account.Money{Amount: 100}})

@@ -10,7 +10,7 @@ import (
 // currency. What a clearing has claimed by its amount stays posted. A reversal that overtakes
 // its authorization waits for it, and is answered with the stage Unasked.
 var Reverse = fsm.Command[Message, Answer]{
-	Name: "clearing.reverse/1", Rejects: fsm.Rejections{account.ErrReference, ErrMessage, ledger.ErrTooLarge},
+	Name: "clearing.reverse/1", Rejects: fsm.Rejections{account.ErrReference, ErrMessage, ledger.ErrTooLarge, fsm.ErrApproverRequired},
 	Words: fsm.Words{Title: "Card reversal"},
 }
 

@@ -9,7 +9,7 @@ import (
 	"coffer/store"
 )
 
-// All credentials descend from the first one, which the nodes' secrets make, and whoever issues a credential sees its secret.
+// All credentials descend from the first one, which the nodes' secrets make, and whoever issues a credential can replace it.
 // So one person may hold any two credentials. Outside development mode, the second person for a credential is
 // therefore a member of staff in the console.
 

@@ -54,21 +54,19 @@ var CreateApp = fsm.Command[NewApp, Created]{
 }
 
 func createApp(ctx *fsm.Context, c NewApp) (Created, error) {
-	if err := permit(ctx, platform, c.Credential.Scopes...); err != nil {
+	if err := permitForPartner(ctx, c.Credential.Scopes); err != nil {
 		return Created{}, err
 	}
-	if slices.Contains(c.Credential.Scopes, platform) {
-		return Created{}, identity.ErrScopeMissing.With(fsm.Text("field", "scopes"), fsm.Text("reason", "platform is for the first app only"))
-	}
 	ActsAsStaff(ctx, platform)
-	if canSpend(c.Credential.Scopes) {
+	// A new app has no money, and its partner notices before paying in if staff have replaced the credential.
+	if slices.Contains(c.Credential.Scopes, network) || legacyApprovesNewApps(ctx) && canSpend(c.Credential.Scopes) {
 		if err := approveCredential(ctx, identity.WantedKey{Name: c.Name, Scopes: c.Credential.Scopes}); err != nil {
 			return Created{}, err
 		}
 	}
 	latest := AppAt(ctx, uint64(Apps.Len(ctx)))
 	t := addApp(ctx, c, latest.Tenant.Number+1)
-	credential, err := addCredential(ctx, string(t.ID), c.Credential)
+	credential, err := addCredential(ctx, string(t.ID), c.Credential, identity.IssuedByStaff)
 	return Created{appOf(ctx, t), credential}, err
 }
 

@@ -102,11 +102,52 @@ func ofSuspended(a *bank.App) client.Token {
 	return token
 }
 
+// replacing acts as a visitor from now on.
+func replacing(a *bank.App, credential fsm.Actor) client.Replacement {
+	a.As(visitor)
+	return client.Replacement{App: a.Tenant.Number, Key: store.ID(credential.ID), Hash: "own"}
+}
+
+func ofPartner(a *bank.App) client.Reset {
+	defer a.As(a.Server)
+	return client.Reset{Number: a.NewApp().Tenant.Number}
+}
+
 func TestRefusals(t *testing.T) {
 	bank.CheckRefusals(t, "client.", []bank.Refusal{
 		bank.AwaitingStaff(client.CreateCredential, func(*bank.App) identity.NewKey { return identity.NewKey{Scopes: []string{"reveal"}} }),
 		bank.AwaitingStaff(client.CreateApp, func(*bank.App) client.NewApp {
-			return client.NewApp{Credential: identity.NewKey{Scopes: []string{"transfer"}}}
+			return client.NewApp{Credential: identity.NewKey{Scopes: []string{"network"}}}
+		}),
+		bank.AwaitingStaff(client.ResetApp, ofPartner),
+		refusal(client.ResetApp, identity.ErrScopeMissing, asReader),
+		refusal(client.ResetApp, identity.ErrNoPartner, just(client.Reset{Number: 999})),
+		refusal(client.ResetApp, client.ErrFirstApp, func(a *bank.App) client.Reset { return client.Reset{Number: a.Tenant.Number} }),
+		refusal(client.LogIn, identity.ErrMustReplace, func(a *bank.App) client.Login {
+			second := replacing(a, a.Second)
+			a.EnterProduction()
+			return client.Login{Token: client.Token{App: second.App, Key: second.Key, Hash: "token"}}
+		}),
+		refusal(client.ReplaceCredential, identity.ErrBadCredentials, func(a *bank.App) client.Replacement { return replacing(a, visitor) }),
+		refusal(client.ReplaceCredential, client.ErrFirstApp, func(a *bank.App) client.Replacement { return replacing(a, a.Server) }),
+		refusal(client.ReplaceCredential, client.ErrOtherApp, func(a *bank.App) client.Replacement { return replacing(a, a.NewApp().Server) }),
+		refusal(client.ReplaceCredential, client.ErrAppSuspended, func(a *bank.App) client.Replacement {
+			token := ofSuspended(a)
+			return client.Replacement{App: token.App, Key: token.Key}
+		}),
+		refusal(client.ReplaceCredential, identity.ErrKeyReplaced, func(a *bank.App) client.Replacement {
+			second := replacing(a, a.Second)
+			a.EnterProduction()
+			fsmtest.Must(a.Machine, client.ReplaceCredential, second)
+			return second
+		}),
+		refusal(client.ReplaceCredential, identity.ErrTooManyGuesses, func(a *bank.App) client.Replacement {
+			second := replacing(a, a.Second)
+			second.Attempt = identity.Attempt{Account: store.Bytes16{1}, Source: store.Bytes16{2}, Visit: store.Bytes16{3}}
+			for range 20 {
+				_ = bank.Submit(a.Bank, identity.RecordFailure, identity.Failure{Attempt: second.Attempt})
+			}
+			return second
 		}),
 		refusal(client.FoundApp, fsm.ErrNotPermitted, just(client.NewApp{})),
 		refusal(client.FoundApp, identity.ErrTooManyKeys, func(a *bank.App) client.NewApp {

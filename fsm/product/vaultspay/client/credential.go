@@ -49,7 +49,7 @@ func Credentials(r store.Reader, tenant string) (all []Credential) {
 func Admit(r store.Reader, who fsm.Actor, app uint64, now store.Time) (identity.Key, error) {
 	k, holds := identity.KeyOf(r, who, now)
 	switch t, ours := identity.Partner(r, identity.VaultsPay, store.ID(k.Tenant)); {
-	case !ours:
+	case !ours, k.OnlyReplacesItself(r): // Its tokens are from a sandbox that has ended, and the next login says what to do.
 		return k, identity.ErrInvalidKey
 	case t.Number != app:
 		return k, ErrOtherApp
@@ -89,17 +89,25 @@ func createCredential(ctx *fsm.Context, c identity.NewKey) (Credential, error) {
 		return Credential{}, err
 	}
 	ActsAsStaff(ctx, admin)
-	if needsApprover(ctx, c.Scopes) {
+	isDangerous := needsApprover(ctx, c.Scopes)
+	if isDangerous || identity.ActsWithSeenKey(ctx) { // With a copy of that key, staff could make one of their own unnoticed.
 		if err := approveCredential(ctx, c.Wanted(store.ID(ctx.Actor.Tenant))); err != nil {
 			return Credential{}, err
 		}
 	}
-	return addCredential(ctx, ctx.Actor.Tenant, c)
+	var exposure identity.Exposure
+	if creator, _ := identity.FindKey(ctx, store.ID(ctx.Actor.ID)); isDangerous || creator.Exposure != 0 {
+		exposure = identity.IssuedByStaff
+	}
+	return addCredential(ctx, ctx.Actor.Tenant, c, exposure)
 }
 
-func addCredential(ctx *fsm.Context, tenant string, c identity.NewKey) (Credential, error) {
-	c.Prefix = "cid"
-	k, err := identity.AddKey(ctx, c, identity.Key{Tenant: tenant})
+// credentialPrefix begins the id of each credential.
+const credentialPrefix = "cid"
+
+func addCredential(ctx *fsm.Context, tenant string, c identity.NewKey, exposure identity.Exposure) (Credential, error) {
+	c.Prefix = credentialPrefix
+	k, err := identity.AddKey(ctx, c, identity.Key{Tenant: tenant, Exposure: exposure})
 	if err != nil {
 		return Credential{}, err
 	}

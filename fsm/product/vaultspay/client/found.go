@@ -45,7 +45,7 @@ func foundApp(ctx *fsm.Context, c NewApp) (Created, error) {
 	}
 	_ = endCredential(ctx, string(t.ID), f.Key) // there may be none
 	c.Credential.Scopes = Scopes
-	credential, err := addCredential(ctx, string(t.ID), c.Credential)
+	credential, err := addCredential(ctx, string(t.ID), c.Credential, 0) // It is the staff's own, and RefuseFirst limits it.
 	foundings.Put(ctx, Founding{t.ID, credential.Key.ID, c.Credential.Hash})
 	return Created{appOf(ctx, t), credential}, err
 }

@@ -56,13 +56,17 @@ type Granted struct {
 
 // LogIn gives a credential one more refresh token.
 var LogIn = fsm.Command[Login, Granted]{
-	Name: "client.log_in/1", Rejects: fsm.Rejections{identity.ErrTooManyGuesses, identity.ErrBadCredentials, ErrOtherApp, ErrAppSuspended},
+	Name: "client.log_in/1", Rejects: fsm.Rejections{identity.ErrTooManyGuesses, identity.ErrBadCredentials, ErrOtherApp, ErrAppSuspended,
+		identity.ErrMustReplace},
 	Words: fsm.Words{Title: "Sign-in"},
 }
 
 func logIn(ctx *fsm.Context, c Login) (Granted, error) {
 	if err := c.Attempt.Due(ctx, ctx.Clock); err != nil {
 		return Granted{}, err
+	}
+	if k, _ := identity.FindKey(ctx, c.Token.Key); k.OnlyReplacesItself(ctx) {
+		return Granted{}, identity.ErrMustReplace
 	}
 	granted, err := grant(ctx, c.Token, identity.ErrBadCredentials)
 	if err != nil {

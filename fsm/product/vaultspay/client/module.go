@@ -20,8 +20,10 @@ func Module() fsm.Module {
 		Commands: []fsm.Handler{
 			fsm.Handle(FoundApp, foundApp), fsm.Handle(CreateApp, createApp), fsm.Handle(ChangeApp, changeApp),
 			fsm.Handle(CreateCredential, createCredential), fsm.Handle(DeleteCredential, deleteCredential),
+			fsm.Handle(ReplaceCredential, replaceCredential), fsm.Handle(ResetApp, resetApp),
 			fsm.Handle(LogIn, logIn), fsm.Handle(Refresh, refresh), fsm.Handle(ClaimNonce, claimNonce), fsm.Handle(UseKeyPair, useKeyPair),
 		},
+		Listens:    []fsm.Listener{fsm.ChecksSwitchedOn.Listen(markSeenCredentials), fsm.StateRestored.Listen(endOrphanedLogins)},
 		Invariants: []fsm.Invariant{{Name: "refresh tokens belong to credentials", Check: tokenOwners}},
 	}
 }

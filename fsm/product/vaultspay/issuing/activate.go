@@ -28,7 +28,7 @@ type NewPIN struct {
 func (in NewPIN) number() uint64 { return in.Subject.Card }
 
 // SetPIN sets or changes the PIN of a physical card and of the other issues of its number, and lifts its lock.
-var SetPIN = command[NewPIN, Card]("set_pin", ErrWeakPIN, ErrType, ErrStatus)
+var SetPIN = command[NewPIN, Card]("set_pin", ErrWeakPIN, ErrType, ErrStatus, fsm.ErrApproverRequired)
 
 func (c *Card) takesPIN() error {
 	return cmp.Or(c.physical(), c.in(Ordered, InProgress, Arrived, Active))
@@ -45,7 +45,7 @@ func setPIN(ctx *fsm.Context, c *Card, in NewPIN) error {
 	c.setWrongPINs(ctx, 0)
 	c.tell(ctx, PINSet)
 	c.audit(ctx, "card_pin_set")
-	return nil
+	return c.approveAccess(ctx)
 }
 
 // Activation is what the holder reads off the plastic.
@@ -58,7 +58,7 @@ func (in Activation) number() uint64 { return in.Subject.Card }
 
 // ActivateCard activates delivered plastic and closes earlier issues of its number.
 // Five mismatches lock it for an hour.
-var ActivateCard = command[Activation, Card]("activate", ErrType, ErrStatus, ErrActivationLocked, ErrNoPIN, ErrMismatch)
+var ActivateCard = command[Activation, Card]("activate", ErrType, ErrStatus, ErrActivationLocked, ErrNoPIN, ErrMismatch, fsm.ErrApproverRequired)
 
 const mostMismatches = 5
 
@@ -72,7 +72,10 @@ func activateCard(ctx *fsm.Context, c *Card, in Activation) error {
 	if errors.Is(err, ErrMismatch) {
 		return fsm.Declined(ErrMismatch)
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	return c.approveAccess(ctx)
 }
 
 // activate counts a mismatch; the caller keeps that count.

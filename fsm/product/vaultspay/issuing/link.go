@@ -59,7 +59,7 @@ type NewLink struct {
 func (in NewLink) number() uint64 { return in.Subject.Card }
 
 // MakeLink makes a link for what the card allows now.
-var MakeLink = command[NewLink, Link]("make_link", ErrType, ErrStatus, ErrActivationLocked, ErrNoPIN)
+var MakeLink = command[NewLink, Link]("make_link", ErrType, ErrStatus, ErrActivationLocked, ErrNoPIN, fsm.ErrApproverRequired)
 
 func makeLink(ctx *fsm.Context, c *Card, in NewLink) (l Link, err error) {
 	switch in.Purpose {
@@ -79,7 +79,7 @@ func makeLink(ctx *fsm.Context, c *Card, in NewLink) (l Link, err error) {
 	}
 	links.Put(ctx, l)
 	c.audit(ctx, "card_link", fsm.Text("purpose", string(l.Purpose)))
-	return l, nil
+	return l, c.approveAccess(ctx)
 }
 
 // Visit is a link whose signature the edge has checked, with what its purpose needs.

@@ -106,6 +106,9 @@ func each[In, Out any](c fsm.Command[In, Out], input func(trial) In) (cases []ba
 			cases = append(cases, bank.OfFirstCredential(c))
 			continue
 		}
+		if want == fsm.ErrApproverRequired { // seenKeyRefusals has these.
+			continue
+		}
 		cases = append(cases, bank.On(c.Name, want.Code, func(b *bank.Bank) error {
 			i := issuerOn(b)
 			return bank.Submit(b, c, input(trial{i, want, i.active(issuing.Physical)}))
@@ -136,7 +139,7 @@ func TestRefusals(t *testing.T) {
 		each(issuing.CloseCard, trial.caused), each(issuing.DeclineReport, trial.caused), each(issuing.RenewCard, trial.reviewed),
 		each(issuing.EnrolCard, trial.choice), each(issuing.DecideConversion, trial.choice),
 		each(issuing.TrackManufacturing, trial.step), each(issuing.TrackDelivery, trial.step), each(issuing.UseLink, trial.visit),
-		[]bank.Refusal{bank.OfFirstCredential(issuing.RevealBatch)},
+		[]bank.Refusal{bank.OfFirstCredential(issuing.RevealBatch)}, seenKeyRefusals(),
 		each(issuing.AttendDue, func(trial) fsm.Nothing { return fsm.Nothing{} }),
 		each(issuing.ActivateCard, func(t trial) issuing.Activation { return issuing.Activation{Subject: t.caused()} }),
 		each(issuing.RevealCard, func(t trial) issuing.Look { return issuing.Look{Subject: t.caused(), At: issuing.ItsCVV} }),
@@ -176,4 +179,29 @@ func TestRefusals(t *testing.T) {
 			return o
 		}),
 	))
+}
+
+func ofSeenKey[In, Out any](c fsm.Command[In, Out], input func(*issuer) In) bank.Refusal {
+	return bank.OfSeenKey(c, func(b *bank.Bank) In {
+		i := issuerOn(b)
+		i.As(i.Second)
+		return input(i)
+	})
+}
+
+func seenKeyRefusals() []bank.Refusal {
+	return []bank.Refusal{
+		ofSeenKey(issuing.RevealCard, func(i *issuer) issuing.Look {
+			return issuing.Look{Subject: it(i.active(issuing.Virtual)), At: issuing.ItsCVV}
+		}),
+		ofSeenKey(issuing.MakeLink, func(i *issuer) issuing.NewLink {
+			return issuing.NewLink{Subject: it(i.active(issuing.Virtual)), Purpose: issuing.ToView}
+		}),
+		ofSeenKey(issuing.SetPIN, func(i *issuer) issuing.NewPIN {
+			card := i.active(issuing.Physical)
+			return issuing.NewPIN{Subject: it(card), PIN: i.card(card.Number).PIN}
+		}),
+		ofSeenKey(issuing.ActivateCard, func(i *issuer) issuing.Activation { return i.Ship(i.ordered()) }),
+		ofSeenKey(issuing.RevealBatch, func(i *issuer) issuing.Batch { return issuing.Batch{Cards: []uint64{i.ordered().Number}} }),
+	}
 }

@@ -33,7 +33,7 @@ const mostReveals = 30
 var ErrReveals = fsm.Reject(fsm.Limited, "card_revealed_too_often")
 
 // RevealCard allows, counts and records a look. The edge shows nothing before it has succeeded.
-var RevealCard = command[Look, Card]("reveal", ErrStatus, ErrReveals)
+var RevealCard = command[Look, Card]("reveal", ErrStatus, ErrReveals, fsm.ErrApproverRequired)
 
 func (c *Card) shows(secret Secret) error {
 	if secret == ItsPAN || secret == ItsExpiry {
@@ -54,7 +54,7 @@ func reveal(ctx *fsm.Context, c *Card, in Look) error {
 	t.Reveals = append(recent, ctx.Now)
 	allTries.Put(ctx, t)
 	c.audit(ctx, "card_revealed", fsm.Text("shown", string(in.At)))
-	return nil
+	return c.approveAccess(ctx)
 }
 
 // Batch is one page of the cards in production.
@@ -63,7 +63,7 @@ type Batch struct {
 }
 
 // RevealBatch records that the bureau gets the data of some cards.
-var RevealBatch = fsm.Command[Batch, fsm.Nothing]{Name: "issuing.reveal_batch/1", Rejects: fsm.Rejections{identity.ErrScopeMissing}}
+var RevealBatch = fsm.Command[Batch, fsm.Nothing]{Name: "issuing.reveal_batch/1", Rejects: fsm.Rejections{identity.ErrScopeMissing, fsm.ErrApproverRequired}}
 
 func revealBatch(ctx *fsm.Context, in Batch) (fsm.Nothing, error) {
 	if err := client.RefuseFirst(ctx); err != nil {
@@ -74,5 +74,5 @@ func revealBatch(ctx *fsm.Context, in Batch) (fsm.Nothing, error) {
 			c.audit(ctx, "card_revealed", fsm.Text("shown", "production"))
 		}
 	}
-	return fsm.Nothing{}, nil
+	return fsm.Nothing{}, in.approveAccess(ctx)
 }

@@ -39,6 +39,11 @@ func TestEveryRejectionIsReached(t *testing.T) {
 
 var inProduction = []bank.Refusal{
 	bank.OfFirstCredential(transfer.Send),
+	bank.OfSeenKey(transfer.Send, func(b *bank.Bank) transfer.Order {
+		f := newFixture(b, "Ann")
+		f.As(f.Second)
+		return f.order(100)
+	}),
 	bank.AwaitingStaff(transfer.DecideEntry, func(app *bank.App) transfer.Decision {
 		app.Set("VAULTSPAY_BANK_ACCOUNT", "Example LLC;0012345678;TESTUS33")
 		credit := transfer.Report{Type: transfer.Credit, Account: app.Account(app.Own, "AED").Number, Amount: 1, Currency: "AED", Reference: "in"}

@@ -32,7 +32,7 @@ var Send = fsm.Command[Order, Sent]{
 	Name: "transfer.send/1",
 	Rejects: fsm.Rejections{account.ErrReference, account.ErrNotFound, ErrNoReceiver, ErrNoContact, wallet.ErrSameWallet, holder.ErrNotActive,
 		holder.ErrUnverified, account.ErrInactive, account.ErrCurrency, wallet.ErrNoRail, ErrLimit, ledger.ErrInsufficient, ledger.ErrTooLarge,
-		identity.ErrScopeMissing},
+		identity.ErrScopeMissing, fsm.ErrApproverRequired},
 	Words: fsm.Words{Title: "Transfer"},
 }
 
@@ -65,7 +65,10 @@ func send(ctx *fsm.Context, o Order) (Sent, error) {
 	}
 	sent := Sent{t.Number, t.UUID(), t.State, t.Currency, p.Fee, p.ID}
 	orders.Keep(ctx, t.Tenant, o.Reference, facts, sent)
-	return sent, nil
+	if way.to.Wallet == "" {
+		return sent, p.ApproveOrder(ctx, o.Reference, facts)
+	}
+	return sent, wallet.ApproveCredit(ctx, way.from.Wallet, way.to.Wallet, o.Amount, t.Currency)
 }
 
 func (way *route) toBank(ctx *fsm.Context, t *account.Transaction, to *Destination) (payment.Payment, error) {

@@ -1,0 +1,41 @@
+package access
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/store"
+)
+
+// exposure is that of a key whose secret the actor is about to see.
+func exposure(ctx *fsm.Context) identity.Exposure {
+	if IsAdmin(ctx, ctx.Actor) {
+		return identity.IssuedByStaff
+	}
+	return 0
+}
+
+// grantID is made of the digits of a key's id, so that payouts and the list of grants name the key alike.
+func grantID(key store.ID, prefix string) store.ID { return key[len(prefix)+1:][:identity.ShortDigits] }
+
+// ReplaceKey is identity.ReplaceKey for the acting key of a customer. The new key takes the grant over, and so still counts as
+// the person who made the old one: an administrator who replaces a key gains no independence by that.
+var ReplaceKey = fsm.Command[identity.NewKey, Granted]{
+	Name: "access.replace_key/1", Since: 7, ChecksKey: true, Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrKeyReplaced},
+	Words: fsm.Words{Title: "Replacement of a key"},
+}
+
+func replaceKey(ctx *fsm.Context, c identity.NewKey) (Granted, error) {
+	if ctx.Actor.Kind != fsm.Key || !identity.Within(ctx, ctx.Actor.Tenant, identity.MyPayVerse) {
+		return Granted{}, identity.ErrForbidden
+	}
+	made, err := identity.ReplaceKey(ctx, ctx.Actor, c)
+	if err != nil {
+		return Granted{}, err
+	}
+	old := store.PairOf(store.ID(ctx.Actor.ID), store.ID(ctx.Actor.Tenant))
+	g, _ := grants.Get(ctx, old)
+	grants.Delete(ctx, old)
+	g.Holder, g.ID, g.CreatedAt = made.ID, grantID(made.ID, c.Prefix), ctx.Now
+	grants.Put(ctx, g)
+	return Granted{Grant: g, Key: made}, nil
+}

@@ -1,0 +1,38 @@
+package issuing
+
+import (
+	"fmt"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/product/vaultspay/account"
+)
+
+// Nobody approves a card payment. So a credential that staff may have seen needs an approver for whatever lets somebody pay with
+// a card: its data, its PIN and its activation. It issues, blocks and replaces cards alone.
+
+// approveAccess asks for that approver. One approval serves for all requests about the card, because its number, expiry date and
+// CVV take three.
+func (c *Card) approveAccess(ctx *fsm.Context) error {
+	if !identity.ActsWithSeenKey(ctx) {
+		return nil
+	}
+	paying, _ := account.Get(ctx, c.Tenant, c.Account)
+	use := identity.UseOf("see a card’s data, set its PIN or activate it", fsm.Object{Kind: "card", ID: fmt.Sprint(c.Number), Fields: []fsm.Field{
+		{Name: "pays from", Value: string(paying.Wallet), Format: fsm.AsAccount},
+	}}, c.Number)
+	use.IsRepeatable = true
+	return identity.RequireUseApproval(ctx, use)
+}
+
+// approveAccess is the same for the list of the cards that are to be made.
+func (b Batch) approveAccess(ctx *fsm.Context) error {
+	if !identity.ActsWithSeenKey(ctx) {
+		return nil
+	}
+	use := identity.UseOf("see the data of the cards that are to be made", fsm.Object{Kind: "cards in production", Fields: []fsm.Field{
+		{Name: "shown", Value: fmt.Sprint(b.Cards)},
+	}}, b.Cards)
+	use.IsRepeatable = true
+	return identity.RequireUseApproval(ctx, use)
+}
