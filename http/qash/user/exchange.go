@@ -22,6 +22,7 @@ func (a *area) exchangeRoutes() []api.Route {
 		}),
 		api.Post("/exchange/execute", a.execute, api.Spec{
 			Summary: "Execute a quote, once", Auth: wire.User, Status: http.StatusCreated, Rejections: exchange.ExecuteQuote.Rejects.And(wire.ErrBadQuote),
+			Accepts: []string{"fromAsset", "toAsset", "fromAmount", "toAmount", "rate", "expiresAt"}, // A client may send the whole quote back.
 		}),
 	}
 }
