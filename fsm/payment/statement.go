@@ -86,11 +86,20 @@ func Gaps(all []Statement) (gaps []Gap) {
 		if !joined && !s.followsClosingAlone(last, all) {
 			gaps = append(gaps, Gap{*last, *s})
 		}
-		if s.Closing.Day >= last.Closing.Day {
+		if s.Closing.Day >= last.Closing.Day && !s.mayLieAmong(chain[i+1:]) {
 			reach = i
 		}
 	}
 	return gaps
+}
+
+// mayLieAmong reports whether s has no number, while a later statement of the sorted chain has one and covers the same days.
+// The order then says nothing, so the first of the numbered statements may still continue the day before.
+func (s *Statement) mayLieAmong(later []Statement) bool {
+	return s.Number() == 0 && slices.ContainsFunc(later[:min(len(later), nearStatements)], func(o Statement) bool {
+		sameAccount := o.Account == s.Account && o.Currency == s.Currency
+		return sameAccount && o.Number() != 0 && o.Opening.Day == s.Opening.Day && o.Closing.Day == s.Closing.Day
+	})
 }
 
 // nearStatements is how many neighbours on each side of a statement Gaps searches for its predecessor. Statements of the

@@ -41,6 +41,8 @@ func TestGapsBetweenStatements(t *testing.T) {
 		"periods overlap":                {[]payment.Statement{of(camt, "", 1, 0, 5, 9), of(camt, "", 3, 4, 7, 12), of(camt, "", 7, 10, 9, 3)}, 0},
 		"two formats have a day":         {[]payment.Statement{of(mt, "7", 1, 0, 2, 5), of(camt, "1", 2, 0, 2, 5), of(mt, "8", 2, 5, 3, 7)}, 0},
 		"one format has a part of a day": {[]payment.Statement{of(camt, "", 2, 0, 2, 27), of(camt, "", 2, 27, 2, 67), of(mt, "1", 2, 0, 2, 27)}, 0},
+		"one of a day has no number":     {[]payment.Statement{of(camt, "1", 2, 0, 2, 5), of(camt, "2", 3, 5, 3, 7), of(camt, "", 3, 7, 3, 9), of(camt, "3", 3, 9, 3, 4)}, 0},
+		"such a day hides no gap":        {[]payment.Statement{of(camt, "1", 2, 0, 2, 5), of(camt, "2", 3, 6, 3, 7), of(camt, "", 3, 7, 3, 9), of(camt, "3", 3, 9, 3, 4)}, 1},
 		"others are not in the chain":    {[]payment.Statement{of(camt, "", 2, 0, 2, 5), dollars, interim, of(camt, "", 4, 5, 4, 7)}, 0},
 	} {
 		if got := payment.Gaps(c.chain); len(got) != c.gaps {
