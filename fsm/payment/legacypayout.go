@@ -15,6 +15,10 @@ func legacyCountsFrozenAsUncovered(r store.Reader) bool { return store.VersionOf
 // version 1.
 func legacyPaysPendingOwners(r store.Reader) bool { return store.VersionOf(r) < 2 }
 
+// legacyPaysForSuspendedPartners reports whether the payouts of a suspended partner or app could still leave. That was so
+// before version 7.
+func legacyPaysForSuspendedPartners(r store.Reader) bool { return store.VersionOf(r) < 7 }
+
 // legacyRefusesClosedWallets reports whether money that came back from a rail could not enter a closed wallet. That was so
 // in version 1.
 func legacyRefusesClosedWallets(ctx *fsm.Context) bool { return ctx.Version < 2 }

@@ -174,6 +174,24 @@ func TestThePayoutOfAPartnersSuspendedUserWaits(t *testing.T) {
 	p.Equal(fsmtest.Must(p.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}).Count, int64(1))
 }
 
+func TestThePayoutsOfASuspendedPartnerWaitFromVersion7(t *testing.T) {
+	for version, exported := range map[uint32]error{6: nil, 7: payment.ErrNothingApproved} {
+		p := bank.New(t, fsmtest.Options{Version: version}).NewPartner()
+		ordered(p)
+		suspend := func(on bool) {
+			p.As(fsm.Actor{Kind: fsm.Operator, Tenant: identity.Qash, ID: "ana"})
+			fsmtest.Must(p.Machine, identity.SuspendPartner, identity.PartnerChange{Partner: store.ID(p.User.Tenant), Suspend: on})
+			p.As(atSocket)
+		}
+		suspend(true)
+		p.Equal(bank.Submit(p.Bank, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}), exported)
+		if exported != nil {
+			suspend(false)
+			p.Equal(fsmtest.Must(p.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}).Count, int64(1))
+		}
+	}
+}
+
 func TestTheSandboxPlaysNoPayoutOfASuspendedUser(t *testing.T) {
 	p := bank.New(t, fsmtest.Options{}).NewPartner()
 	p.Deposit(p.Pesos, 1000)

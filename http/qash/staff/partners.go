@@ -113,7 +113,7 @@ func partnerAct(p *identity.Tenant) console.Ask {
 		}
 	}
 	return console.Ask{
-		Open: "Suspend…", Question: console.Text("The API keys of %v stop working until you restore the partner, so none of its users can pay. Payouts in progress are completed.", p.Name),
+		Open: "Suspend…", Question: console.Text("The API keys of %v stop working until you restore the partner, so none of its users can pay. Payouts that are not at the bank yet wait until then.", p.Name),
 		Button: "Suspend the partner", Request: to("suspended"), Done: "<b>Suspended the partner.</b>", Refused: "Not suspended",
 	}
 }
