@@ -142,11 +142,7 @@ func (a *area) bind(c *api.Call, in Bind) (Bound, error) {
 		if payment.HasSeveralAccounts(v, b.Tenant) {
 			out.BankAccount = b.Name()
 		}
-		for _, prefix := range b.Safeguard {
-			if lacksLiability(v, in.Tenant, prefix) {
-				out.Unmatched = append(out.Unmatched, prefix)
-			}
-		}
+		out.Unmatched = b.UnusedPrefixes(v)
 		return nil
 	})
 	return out, err
@@ -187,16 +183,6 @@ func completeBinding(r store.Reader, c *book.Binding) error {
 		}
 	}
 	return nil
-}
-
-// lacksLiability reports whether no liability of a ledger has a name with this prefix.
-func lacksLiability(r store.Reader, name, prefix string) bool {
-	for _, account := range ledger.Accounts(r, name, prefix, nil) {
-		if account.Kind == ledger.Liability {
-			return false
-		}
-	}
-	return true
 }
 
 // describeBinding says in words what a second operator is asked to approve.

@@ -17,7 +17,7 @@ import (
 type paymentBindCommand struct {
 	Bank       string   `name:"bank" placeholder:"NAME;IBAN;BIC" help:"The bank account and its holder. For an account in the US, give its number in place of the IBAN, and the routing number in place of the BIC. Only pacs.008 needs a BIC. The IBAN cannot change after the first statement or payout."`
 	Account    []string `name:"account" placeholder:"NAME" help:"The ledger's asset account that represents the money in the bank account, one for each currency. Currencies that you leave out keep their account."`
-	Safeguard  []string `name:"safeguard" placeholder:"PREFIX" help:"Name prefix of the liability accounts that the bank balance must cover, such as customers:. Initially it must cover all liabilities. Without the flag, the current prefixes stay."`
+	Safeguard  []string `name:"safeguard" placeholder:"PREFIX" help:"Name prefix of the liability accounts that the bank balance must cover, such as customers:. Initially, and while a prefix names no liability, it must cover all liabilities. Without the flag, the current prefixes stay."`
 	DailyLimit []string `name:"daily-limit" placeholder:"CODE:AMOUNT" help:"Amount that API keys may pay out per day without a person's approval, in minor units, such as EUR:500000. If you leave it out, it is 0 for the currencies of --account."`
 	Address    string   `name:"address" placeholder:"TEXT" help:"Address of the account holder, as street;building number;postcode;town;country. Payouts abroad need it."`
 	Default    bool     `name:"default" help:"Let payouts that name no bank account leave from this one. That applies to the currencies of --account or --daily-limit, or without those flags to all of its currencies."`
@@ -63,7 +63,7 @@ func (b *paymentBindCommand) Run(ctx context.Context, p *paymentCommand) error {
 	visible.Println("safeguarded:", cmp.Or(strings.Join(bound.Safeguard, " "), "all liabilities"))
 	warnOfSurprises(&bound)
 	for _, prefix := range bound.Unmatched {
-		visible.Eprintf("warning: no liability account begins with %q. If that is misspelt, a shortfall stays hidden: run this command again with the right --safeguard\n", prefix)
+		visible.Eprintf("note: no liability account begins with %q yet. Until one does, safeguarding counts all liabilities as owed to customers\n", prefix)
 	}
 	return nil
 }

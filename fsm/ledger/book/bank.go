@@ -169,6 +169,18 @@ func (b *Bank) Safeguards(name string) bool {
 	return len(b.Safeguard) == 0 || slices.ContainsFunc(b.Safeguard, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
 }
 
+// UnusedPrefixes returns the prefixes of Safeguard with which the name of no liability begins. They may be misspelt.
+func (b *Bank) UnusedPrefixes(r store.Reader) []string {
+	return slices.DeleteFunc(slices.Clone(b.Safeguard), func(prefix string) bool {
+		for _, account := range ledger.Accounts(r, b.Ledger(), prefix, nil) {
+			if account.Kind == ledger.Liability {
+				return true
+			}
+		}
+		return false
+	})
+}
+
 // Show returns what an approver sees of the binding: the daily limits and the safeguarded prefixes.
 func (b *Bank) Show() fsm.Object {
 	var limits []string

@@ -49,6 +49,17 @@ func TestALedgerOwesWhatIsSafeguardedAndNoDebtLessensThat(t *testing.T) {
 	d.Equal(*d.item(1).ShortfallNow, ledger.Amount(100))
 }
 
+func TestAMisspeltPrefixHidesNoShortfall(t *testing.T) {
+	d := shop(t)
+	binding := bank.Binding("shop")
+	binding.Bank.Number = iban
+	binding.Safeguard = []string{"owner", "custmers:"}
+	bank.By(d.Bank, bank.Root, book.Bind, binding)
+	d.post(1, "", bank.Move("customers:bob", "customers:ann", 600))
+	d.wants(figures{1500, 2100, -600, 0, 0, 0})
+	d.Equal(*d.item(1).ShortfallNow, ledger.Amount(600))
+}
+
 func TestATransactionIsInTransitUntilTheDayOfItsLine(t *testing.T) {
 	d := shop(t)
 	d.on(3)

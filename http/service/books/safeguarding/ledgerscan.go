@@ -69,6 +69,9 @@ func ledgerOf(r store.Reader, tenant string) *boundLedger {
 	if err != nil {
 		return nil
 	}
+	if len(bank.UnusedPrefixes(r)) > 0 {
+		bank.Safeguard = nil // A misspelt prefix must not hide a shortfall, so all liabilities count.
+	}
 	l := &boundLedger{
 		Bank: bank, height: ledger.Size(r), first: map[string]ledger.Day{}, opened: map[closing]bool{},
 		matched: map[closing]ledger.Sums{}, places: map[string]int{}, moved: map[closing]ledger.Amount{}, isRetired: payment.IsRetired(r, tenant),
