@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"os"
-	"strings"
 
 	"coffer/fsm/screening"
 	"coffer/http/admin"
@@ -60,10 +59,6 @@ the count began, an import needs two operators. Their approval starts a new coun
 
 func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) error {
 	done, err := s.operator().ImportList(ctx, admin.ListImport{List: i.List, Effect: screening.Effect(i.Effect), Shrink: i.Shrink, Older: i.Older}, i.Files...)
-	if len(done.Missing) > 0 {
-		visible.Eprintf("warning: without %s, aliases or identifiers of %s are not screened: import all of its files together\n",
-			strings.Join(done.Missing, " and "), done.List)
-	}
 	switch {
 	case err != nil:
 		return err

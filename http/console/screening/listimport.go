@@ -152,9 +152,6 @@ func listPreview(v *console.Visit, p *screener.Prepared, removed string) console
 		page.Headline = next.List + " is already up to date with these files"
 		page.Lead = "Importing the same files again changes no entry. It only records that the list is up to date."
 	}
-	if len(p.Missing) > 0 {
-		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "Your upload lacks some files of this list", Text: console.Plain(strings.Join(p.Missing, ", "))})
-	}
 	facts := append(importFacts(next), console.F("Rows that were skipped", p.Skipped))
 	ask := tasks.Ask(v, "", t, tasks.NoteField("Where the files are from", true))
 	page.Blocks = slices.Concat(page.Blocks, []console.Block{facts}, nameTable("Added", p.Added), nameTable("Removed", p.Removed), nameTable("Weakened", p.Weakened))

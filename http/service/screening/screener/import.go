@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/screening"
@@ -39,7 +40,6 @@ type Imported struct {
 	Weakened  int64            `json:"weakened" doc:"Changed entries that have lost their main name or an identifier"`
 	Narrowed  int64            `json:"narrowed,omitzero" doc:"Further changed entries that another birth or type lets fewer names hit"`
 	Skipped   int              `json:"skipped" doc:"Aliases and remarks of entries that the list lacks, and entries without a name"`
-	Missing   []string         `json:"missing,omitempty" doc:"Files of OFAC that belong to the list, and were not given"`
 	SHA256    string           `json:"sha256" doc:"Of its unpacked files, one after the other"`
 	Unchanged bool             `json:"unchanged,omitzero" doc:"The list had these files already"`
 }
@@ -60,7 +60,6 @@ type Prepared struct {
 	Switch  screening.Import // completes it
 	Before  screening.Version
 	Skipped int
-	Missing []string
 	// These have the main names of the first such entries. Weakened ones stay, but fewer names may hit them.
 	Added, Removed, Weakened []string
 
@@ -76,7 +75,7 @@ func (s *Screener) Import(ctx context.Context, p fsm.Proposer, in Import) (Impor
 	made, err := submitStep(ctx, p, in.Origin, screening.Switch, prepared.Switch)
 	done := Imported{
 		List: prepared.Switch.Version.List, Version: made.Number, Set: max(prepared.set, made.Set), Effect: made.Effect, Entries: made.Entries, Aliases: made.Aliases,
-		Skipped: prepared.Skipped, Missing: prepared.Missing, SHA256: made.SHA256, Unchanged: made.Number == prepared.Before.Number,
+		Skipped: prepared.Skipped, SHA256: made.SHA256, Unchanged: made.Number == prepared.Before.Number,
 	}
 	if !done.Unchanged {
 		done.Added = made.Added
@@ -95,11 +94,15 @@ func (s *Screener) Prepare(ctx context.Context, p fsm.Proposer, in Import) (Prep
 	if err != nil {
 		return Prepared{}, ErrList.With(fsm.Text("reason", err.Error()))
 	}
+	if len(l.Missing) > 0 {
+		return Prepared{}, ErrList.With(fsm.Text("reason", "OFAC's list has further aliases or identifiers in "+strings.Join(l.Missing, " and ")+
+			", which would not be screened. Import all files of the list together"))
+	}
 	name := cmp.Or(in.List, l.Format)
 	if !listName.MatchString(name) {
 		return Prepared{}, ErrList.With(fsm.Text("reason", "the name of a list must be up to 40 lower-case letters, digits and hyphens"))
 	}
-	out := Prepared{Skipped: l.Skipped, Missing: l.Missing}
+	out := Prepared{Skipped: l.Skipped}
 	var rules importRules
 	err = s.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
 		out.Before, _ = screening.VersionOf(v, name, 0)
