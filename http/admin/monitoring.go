@@ -123,6 +123,7 @@ type RuleResult struct {
 	Alerts       int64         `json:"alerts"`
 	Customers    int64         `json:"customers" doc:"With an alert"`
 	Examples     []cases.Alert `json:"examples"`
+	TooBusy      int64         `json:"tooBusy,omitzero" doc:"Customers with more entries than the rule looks at, whose alerts may be missing"`
 }
 
 // Respond writes the result as JSON with a new write deadline, because a backtest may take longer than any other request.
@@ -142,7 +143,7 @@ func (a *area) backtest(c *api.Call, in Backtest) (Backtested, error) {
 	results, err := monitor.Backtest(c.Context, a.Services.Reader, rules, from, to)
 	out := Backtested{Results: []RuleResult{}}
 	for _, r := range results {
-		shown := RuleResult{Rule: cases.Rule(r.Rule), Transactions: r.Transactions, Alerts: r.Alerts, Customers: r.Customers, Examples: []cases.Alert{}}
+		shown := RuleResult{Rule: cases.Rule(r.Rule), Transactions: r.Transactions, Alerts: r.Alerts, Customers: r.Customers, Examples: []cases.Alert{}, TooBusy: r.TooBusy}
 		for i := range r.Examples {
 			shown.Examples = append(shown.Examples, cases.AlertOf(&r.Examples[i]))
 		}

@@ -10,6 +10,8 @@ import (
 	"io"
 	"os"
 
+	"github.com/dustin/go-humanize/english"
+
 	"coffer/http/admin"
 	"coffer/http/service/bank/statement"
 	"coffer/http/service/screening/cases"
@@ -68,6 +70,12 @@ func PrintBacktest(out io.Writer, results []admin.RuleResult) error {
 	table.Row("RULE", "TRANSACTIONS", "ALERTS", "CUSTOMERS")
 	for _, r := range results {
 		table.Printf("%s\t%d\t%d\t%d\n", ruleText(&r.Rule), r.Transactions, r.Alerts, r.Customers)
+	}
+	for _, r := range results {
+		if r.TooBusy > 0 {
+			table.Printf("The rule %s may have missed alerts, because %s had more entries in its period than it looks at.\n",
+				ruleText(&r.Rule), english.Plural(int(r.TooBusy), "customer", ""))
+		}
 	}
 	return table.Flush()
 }

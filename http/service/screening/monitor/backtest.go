@@ -21,13 +21,15 @@ type Result struct {
 	// Transactions counts those that were a customer's payment in the rule's currency, and Customers those with an alert.
 	Transactions, Alerts, Customers int64
 	Examples                        []screening.Raised // the first alerts; they have no version
+	// TooBusy counts the customers who had more entries in the rule's period than it looks at, so that alerts may be missing.
+	TooBusy int64
 }
 
 // Backtest judges what was booked from one day to another, both inclusive and by ledger.CalendarOf, and returns a result for each
 // rule. A day of zero leaves that end open. Rules look back beyond the first day, as they do for the leader.
 // It writes nothing, reads the archive where it must, and opens a new view for each short step.
 func Backtest(ctx context.Context, r fsm.Reader, rules []screening.Rule, from, to ledger.Day) ([]Result, error) {
-	b := backtest{results: make([]Result, len(rules)), alerted: map[alerted]struct{}{}}
+	b := backtest{results: make([]Result, len(rules)), alerted: map[alerted]struct{}{}, tooBusy: map[alerted]struct{}{}}
 	for i := range rules {
 		if err := Check(&rules[i]); err != nil {
 			return nil, fmt.Errorf("rule %d: %w", i+1, err)
@@ -36,6 +38,7 @@ func Backtest(ctx context.Context, r fsm.Reader, rules []screening.Rule, from, t
 	}
 	err := r.Read(ctx, fsm.Stale, func(v *store.View) error {
 		b.judge = NewJudge(screening.Rules{Rules: rules}, bookedBefore(v, from))
+		b.judge.repeatsNotices = true
 		b.through = ledger.Size(v)
 		if to != 0 {
 			b.through = bookedBefore(v, to+1)
@@ -71,6 +74,7 @@ type backtest struct {
 	through uint64
 	results []Result
 	alerted map[alerted]struct{}
+	tooBusy map[alerted]struct{}
 }
 
 // alerted says that a rule has fired on a customer.
@@ -90,6 +94,13 @@ func (b *backtest) step(v *store.View) error {
 		}
 		for i := range entry.alerts {
 			b.count(r, &entry.alerts[i])
+		}
+		for _, notice := range entry.notices {
+			who := alerted{notice.rule, notice.customer.ref.ID}
+			if _, known := b.tooBusy[who]; !known {
+				b.tooBusy[who] = struct{}{}
+				b.results[notice.rule].TooBusy++
+			}
 		}
 	}
 	return nil

@@ -33,6 +33,17 @@ func firedRules(b *bank.Bank, j *Judge) (rules []screening.Rule) {
 	return rules
 }
 
+func TestABacktestCountsTheCustomersWhoAreTooBusyForEachRule(t *testing.T) {
+	b := openShopWithAnn(t)
+	rule := threeBelow
+	rule.Count = 10
+	payAnn(b, MaxPayments, 1)
+	payAnn(b, 2, 950)
+	results, err := Backtest(b.Context(), &views{Bank: b}, []screening.Rule{rule, large1000, rule}, 0, 0)
+	b.Equal(err, nil)
+	b.Equal([]int64{results[0].TooBusy, results[1].TooBusy, results[2].TooBusy}, []int64{1, 0, 1})
+}
+
 func TestARuleThatMissesOneEntrySaysSoOnceADay(t *testing.T) {
 	want := []screening.Rule{{Name: screening.TooManyEntries, Count: MaxPayments, Hours: threeBelow.Hours}}
 	b := openShopWithAnn(t)

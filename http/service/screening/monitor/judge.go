@@ -32,6 +32,8 @@ type Judge struct {
 	waiting []alert
 	// quietUntil says for each customer from when on they get another notice.
 	quietUntil map[store.ID]store.Time
+	// repeatsNotices ignores quietUntil, so that a backtest learns of each rule that has stopped looking.
+	repeatsNotices bool
 }
 
 // NewJudge returns a judge of the entries above a height. The rules must have passed Check.

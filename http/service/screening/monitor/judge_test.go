@@ -149,7 +149,7 @@ func TestABacktestTakesManyViewsAndEndsWithItsContext(t *testing.T) {
 	reader := &views{Bank: b.Bank}
 	results, err := Backtest(t.Context(), reader, []screening.Rule{large1000, largeInEuros}, 0, 0)
 	b.Equal(err, nil)
-	b.Equal(results, []Result{{large1000, stepWork / 2, stepWork, 2, results[0].Examples[:MaxExamples]}, {Rule: largeInEuros}})
+	b.Equal(results, []Result{{large1000, stepWork / 2, stepWork, 2, results[0].Examples[:MaxExamples], 0}, {Rule: largeInEuros}})
 	b.Equal(reader.opened > 2, true)
 	ended, end := context.WithCancel(t.Context())
 	end()

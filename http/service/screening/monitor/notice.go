@@ -17,7 +17,7 @@ func isCut(window []payment, hours int64) bool {
 
 // notice adds the notice that a rule has not seen all that it should have when it judged a payment.
 func (j *Judge) notice(r *reader, rule int, c *customer, p *payment, out *judged) {
-	if p.at < j.quietUntil[c.ref.ID] {
+	if p.at < j.quietUntil[c.ref.ID] && !j.repeatsNotices {
 		return
 	}
 	j.quietUntil[c.ref.ID] = p.at.Add(noticePause)
