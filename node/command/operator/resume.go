@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/admin"
 	"coffer/node/command/help"
@@ -32,7 +33,7 @@ func (o *Operator) ShowPause(ctx context.Context, tenant string, out io.Writer, 
 	table := visible.NewTable(out)
 	table.Printf("%s\nThe restored or recovered data has %s. %d of its payouts count as not sent.\n", pause.Restore, last, len(pause.Unsent))
 	for _, p := range pause.Unsent {
-		table.Printf("%s\t%s\t%d %s\n", p.ID, p.Status, p.Amount, p.Currency)
+		table.Printf("%s\t%s\t%s %s\n", p.ID, p.Status, money.Format(p.Amount, p.Currency), p.Currency)
 	}
 	if !pause.Resumed {
 		state += fmt.Sprintf(" Collect every payout file that the bank has received since the time of that data, and run coffer payment resume --ledger %s FILE... If there is none, give --none-sent instead of files.", payment.LedgerOf(tenant))
