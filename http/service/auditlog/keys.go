@@ -26,6 +26,22 @@ func writePartnerKey(s *sentence, path string) {
 	s.newKey(keys)
 }
 
+// writeGrantee names the person or the new key that gets a role at a customer of MyPayVerse. The record has only a hash of the
+// person's address, which may belong to a later account by now.
+func writeGrantee(s *sentence, path string) {
+	email := s.in.text("Email")
+	if email == "" {
+		writePartnerKey(s, path)
+		return
+	}
+	u, isKnown := identity.ByEmail(s.View, identity.MyPayVerse, email)
+	if !isKnown || u.CreatedAt > s.Time {
+		s.plain("a person who has no account now")
+		return
+	}
+	s.user(u.ID)
+}
+
 // newKey names the one of these keys that the act has made. A record has no id of it, but its hash and
 // its time. There is none for a refused act, or once the key has been revoked and forgotten.
 func (s *sentence) newKey(keys []identity.Key) {

@@ -36,6 +36,7 @@ var writers = map[string]func(s *sentence, path string){
 	"returns":     writeReturns,
 	"rules":       writeCount("rule", "rules"),
 
+	"grantee":      writeGrantee,
 	"ledgerKey":    writeLedgerKey,
 	"ledgerPayout": writeLedgerPayout,
 	"partnerKey":   writePartnerKey,
