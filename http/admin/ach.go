@@ -45,9 +45,34 @@ type ACHProfile struct {
 	Discretionary   string `json:"discretionaryData,omitempty" validate:"max=100" doc:"By default the batch number; a space leaves the field blank"`
 }
 
+const defaultACHDescription = "PAYOUT"
+
+// droppedFlags returns the flags of coffer payment ach that the present profile has, and that p leaves out.
+func (p *ACHProfile) droppedFlags(present *payment.ACHProfile) (dropped []string) {
+	for _, flag := range []struct {
+		name             string
+		isSet, isMissing bool
+	}{
+		{"--origin", present.Origin != present.CompanyID, p.Origin == ""},
+		{"--description", present.Description != "" && present.Description != defaultACHDescription, p.Description == ""},
+		{"--balanced", present.Balanced, !p.Balanced},
+		{"--destination", present.Destination != "", p.Destination == ""},
+		{"--destination-name", present.DestinationName != "", p.DestinationName == ""},
+		{"--origin-name", present.OriginName != "", p.OriginName == ""},
+		{"--company-name", present.CompanyName != "", p.CompanyName == ""},
+		{"--discretionary-data", present.Discretionary != "", p.Discretionary == ""},
+	} {
+		if flag.isSet && flag.isMissing {
+			dropped = append(dropped, flag.name)
+		}
+	}
+	return dropped
+}
+
 type achRequest struct {
 	tenantOf
 	ACHProfile
+	Replace bool `query:"replace" doc:"Values that the profile has now may return to their defaults"`
 }
 
 func (a *area) achProfile(c *api.Call, in tenantOf) (out ACHProfile, err error) {
@@ -66,12 +91,22 @@ func (a *area) achProfile(c *api.Call, in tenantOf) (out ACHProfile, err error) 
 }
 
 func (a *area) setACHProfile(c *api.Call, in achRequest) (ACHProfile, error) {
-	if err := c.Read(in.checkHolder); err != nil {
+	err := c.Read(func(v *store.View) error {
+		if err := in.checkHolder(v); err != nil {
+			return err
+		}
+		present, _ := payment.OriginatorOf(v, in.Tenant)
+		if dropped := in.droppedFlags(&present.Profile); len(dropped) > 0 && !in.Replace {
+			return payment.ErrACHProfile.With(fsm.Text("reason", droppedFlagsReason(dropped, "the command without flags")))
+		}
+		return nil
+	})
+	if err != nil {
 		return ACHProfile{}, err
 	}
 	profile := payment.ACHProfile{
 		Routing: in.Routing, CompanyID: strings.ToUpper(in.CompanyID), Origin: strings.ToUpper(cmp.Or(in.Origin, in.CompanyID)),
-		Description: strings.ToUpper(cmp.Or(in.Description, "PAYOUT")), Balanced: in.Balanced,
+		Description: strings.ToUpper(cmp.Or(in.Description, defaultACHDescription)), Balanced: in.Balanced,
 		Destination: in.Destination, DestinationName: strings.ToUpper(in.DestinationName), OriginName: strings.ToUpper(in.OriginName),
 		CompanyName: strings.ToUpper(in.CompanyName),
 	}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"net/http"
 
+	"github.com/dustin/go-humanize/english"
+
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/payment/link"
@@ -88,6 +90,7 @@ type LinkValues = banklink.Values
 type NewLink struct {
 	LinkValues
 	BankKey string `json:"bankKey,omitempty" doc:"The bank's public OpenPGP key in base64"`
+	Replace bool   `json:"replace,omitzero" doc:"Values that the connection has now may return to their defaults"`
 }
 
 type setLinkRequest struct {
@@ -115,7 +118,15 @@ func (a *area) setLink(c *api.Call, in setLinkRequest) (LinkChanged, error) {
 	if a.Link.DirOf(in.Tenant) == "" {
 		return LinkChanged{}, errLinkNotReady.With(fsm.Text("reason", banklink.DirVariable+" is not set"))
 	}
-	if err := c.Read(func(v *store.View) error { return banklink.CheckFormat(v, &config) }); err != nil {
+	err = c.Read(func(v *store.View) error {
+		if l, exists := link.Of(v, in.Tenant); exists && !in.Replace {
+			if dropped := banklink.DroppedFlags(&l.Config, &config); len(dropped) > 0 {
+				return link.Invalid("%s", droppedFlagsReason(dropped, "coffer payment link status"))
+			}
+		}
+		return banklink.CheckFormat(v, &config)
+	})
+	if err != nil {
 		return LinkChanged{}, err
 	}
 	if err := a.Link.CheckApart(&config); err != nil {
@@ -123,6 +134,12 @@ func (a *area) setLink(c *api.Call, in setLinkRequest) (LinkChanged, error) {
 	}
 	l, err := link.Set.Submit(c, a.Proposer, config)
 	return LinkChanged{l.Revision}, err
+}
+
+// droppedFlagsReason is the refusal of a command that replaces all values and lacks some of the present ones.
+func droppedFlagsReason(flags []string, showing string) string {
+	return "the command would reset " + english.WordSeries(flags, "and") + ". Repeat the present values, which " + showing +
+		" shows, or add --replace if you mean to reset them"
 }
 
 // describeLinkAct says in words what a second operator is asked to approve.

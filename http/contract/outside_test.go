@@ -130,7 +130,7 @@ func (o *outside) payByACH(tenant string) error {
 	profile := admin.ACHProfile{Routing: "123456780", CompanyID: "1999999999"}
 	o.tenant = tenant
 	o.bank = double.NewUS(double.New("4400123456", "USD", clocktest.Now()), double.US{Routing: profile.Routing, CompanyID: profile.CompanyID})
-	if _, err := o.operator.SetACHProfile(o.t.Context(), tenant, profile); err != nil {
+	if _, err := o.operator.SetACHProfile(o.t.Context(), tenant, profile, true); err != nil {
 		return err
 	}
 	off := "0"

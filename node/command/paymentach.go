@@ -12,6 +12,12 @@ import (
 )
 
 type paymentACHCommand struct {
+	achFlags
+	Replace bool `name:"replace" help:"Let the details that you leave out return to their defaults. Without this flag, the command is refused if it would drop one."`
+}
+
+// achFlags has the fields of an admin.ACHProfile.
+type achFlags struct {
 	Routing     string `name:"routing" placeholder:"DIGITS" help:"The routing number of your bank, to which the files go."`
 	CompanyID   string `name:"company-id" placeholder:"ID" help:"The company id that your bank has given you."`
 	Origin      string `name:"origin" placeholder:"ID" help:"The immediate origin that your bank wants in the file header. By default the company id."`
@@ -48,14 +54,14 @@ func (a *paymentACHCommand) Run(ctx context.Context, p *paymentCommand, bank ban
 	if err != nil {
 		return err
 	}
-	profile := admin.ACHProfile(*a)
+	profile := admin.ACHProfile(a.achFlags)
 	switch {
 	case profile == admin.ACHProfile{}:
 		profile, err = operator.Get[admin.ACHProfile](ctx, p.operator(), tenant.in("/admin/v1/payments/ach"))
 	case a.Routing == "" || a.CompanyID == "":
 		return exit.Usage{Err: errors.New("give both --routing and --company-id, because the command replaces the whole profile")}
 	default:
-		profile, err = p.operator().SetACHProfile(ctx, string(tenant), profile)
+		profile, err = p.operator().SetACHProfile(ctx, string(tenant), profile, a.Replace)
 	}
 	if err != nil {
 		return err

@@ -40,6 +40,7 @@ type linkSetCommand struct {
 	InitiatorID string         `name:"initiator-id" placeholder:"ID" help:"The id by which the bank knows you as the sender of a pain.001, such as your customer number. It becomes InitgPty/Id/OrgId/Othr/Id."`
 	FileName    string         `name:"file-name" placeholder:"NAME" help:"Name of a payout file at the bank, such as 'PAY_{id}.dat', where {id} is its MsgId. Nothing is added to it, so include .pgp if the bank wants that. By default the MsgId with .xml, .csv or .ach, and with .pgp if the file is encrypted."`
 	Upload      string         `name:"upload" placeholder:"HOW" help:"How files are uploaded: rename (default) uses a hidden name and then renames the file; direct uses the final name at once. A direct upload that breaks off is not repeated, and raises an alarm."`
+	Replace     bool           `name:"replace" help:"Let the values that you leave out return to their defaults. Without this flag, the command is refused if it would drop one, such as --pgp."`
 }
 
 func (linkSetCommand) Help() string {
@@ -73,7 +74,7 @@ func (s *linkSetCommand) Run(ctx context.Context, p *paymentCommand, bank bankCh
 	if s.Silence != nil {
 		values.Silence = s.Silence.String()
 	}
-	if err := p.operator().SetLink(ctx, string(tenant), values, s.PGP); err != nil {
+	if err := p.operator().SetLink(ctx, string(tenant), admin.NewLink{LinkValues: values, Replace: s.Replace}, s.PGP); err != nil {
 		return err
 	}
 	status, err := p.operator().LinkStatus(ctx, string(tenant))

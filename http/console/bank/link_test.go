@@ -21,7 +21,7 @@ func TestTheBankPageShowsTheLinkAndItsFilesAsText(t *testing.T) {
 	values := admin.LinkValues{Send: "file://" + folder, Fetch: "file://" + folder, Cutoff: "09:00"}
 	err := errors.Join(
 		os.WriteFile(filepath.Join(folder, "<i>day.pdf"), []byte("%PDF-1.7"), 0o600),
-		o.Operator.SetLink(t.Context(), identity.AEVION, values, ""),
+		o.Operator.SetLink(t.Context(), identity.AEVION, admin.NewLink{LinkValues: values}, ""),
 		o.Operator.StartLink(t.Context(), identity.AEVION),
 		o.Operator.RunLink(t.Context(), identity.AEVION),
 	)

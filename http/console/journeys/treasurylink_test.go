@@ -28,7 +28,7 @@ func (o *treasury) linksAt(tenant, iban, trust string) *double.Gateway {
 	g := &double.Gateway{Bank: double.New(iban, "EUR", day), In: o.T.TempDir(), Out: o.T.TempDir()}
 	values := admin.LinkValues{Send: "file://" + g.In, Fetch: "file://" + g.Out, Trust: trust}
 	err := errors.Join(
-		o.Operator.SetLink(o.T.Context(), tenant, values, ""),
+		o.Operator.SetLink(o.T.Context(), tenant, admin.NewLink{LinkValues: values}, ""),
 		o.Operator.StartLink(o.T.Context(), tenant),
 	)
 	if err != nil {

@@ -26,8 +26,7 @@ func linkPath(verb, tenant string) string {
 }
 
 // SetLink replaces all values of a link. The path of the bank's public key may be empty.
-func (o *Operator) SetLink(ctx context.Context, tenant string, values admin.LinkValues, bankKey string) error {
-	wanted := admin.NewLink{LinkValues: values}
+func (o *Operator) SetLink(ctx context.Context, tenant string, wanted admin.NewLink, bankKey string) error {
 	if bankKey != "" {
 		key, err := readBankKey(bankKey)
 		if err != nil {

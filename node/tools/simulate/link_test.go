@@ -40,7 +40,9 @@ func (t *tenant) setLink() {
 	if t.link.trustsChannel {
 		values.Trust = "channel"
 	}
-	t.must(t.together(func(o *operator.Operator) error { return o.SetLink(t.ctx, t.account(), values, "") }))
+	t.must(t.together(func(o *operator.Operator) error {
+		return o.SetLink(t.ctx, t.account(), admin.NewLink{LinkValues: values}, "")
+	}))
 }
 
 func (t *tenant) startLink() {

@@ -99,7 +99,7 @@ func (t *tenant) setACHProfile(originName string) {
 		profile.Discretionary = fmt.Sprintf("%020s", t.bank.IBAN)
 	}
 	t.must(t.together(func(o *operator.Operator) error {
-		_, err := o.SetACHProfile(t.ctx, t.name, profile)
+		_, err := o.SetACHProfile(t.ctx, t.name, profile, true)
 		return err
 	}))
 }

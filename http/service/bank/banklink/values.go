@@ -52,23 +52,29 @@ func (v *Values) Config(tenant string, bankKey []byte) (c link.Config, err error
 			return c, link.Invalid("--pgp: %v", err)
 		}
 	}
+	err = v.readOptions(&c)
+	return c, err
+}
+
+// readOptions reads the values that concern neither the folders nor the keys.
+func (v *Values) readOptions(c *link.Config) (err error) {
 	c.FetchOnly, err = readPatterns(v.FetchOnly)
 	if err != nil {
-		return c, err
+		return err
 	}
-	if err := v.readFormat(&c); err != nil {
-		return c, err
+	if err := v.readFormat(c); err != nil {
+		return err
 	}
 	every, everyErr := time.ParseDuration(cmp.Or(v.Every, "5m"))
 	silence, silenceErr := time.ParseDuration(cmp.Or(v.Silence, defaultSilence(v.Format)))
 	if everyErr != nil || silenceErr != nil {
-		return c, link.Invalid("--every and --silence must be durations such as 5m")
+		return link.Invalid("--every and --silence must be durations such as 5m")
 	}
 	c.Every = every.Microseconds()
 	c.Silence = silence.Microseconds()
 	c.Calendar.Zone = cmp.Or(v.Zone, "UTC")
 	_, err = calendarOf(c.Calendar)
-	return c, cmp.Or(err, readCutoffs(v.Cutoff, &c.Calendar), readDays(cmp.Or(v.Days, "mon-fri"), &c.Calendar), readClosed(v.Closed, &c.Calendar))
+	return cmp.Or(err, readCutoffs(v.Cutoff, &c.Calendar), readDays(cmp.Or(v.Days, "mon-fri"), &c.Calendar), readClosed(v.Closed, &c.Calendar))
 }
 
 // defaultSilence is longer for NACHA, where the first answer is a debit. That of a Friday's file is stated on the
@@ -147,7 +153,43 @@ func readClosed(list string, into *link.Calendar) error {
 
 // Flags writes a configuration as the flags that set it. The bank's key appears as its fingerprint.
 func Flags(c *link.Config) string {
-	var cutoffs, days, closed, flags []string
+	var flags []string
+	for _, flag := range flagsOf(c) {
+		if flag.value != "" {
+			flags = append(flags, fmt.Sprintf("--%s %q", flag.name, flag.value))
+		}
+	}
+	return strings.Join(flags, " ")
+}
+
+// DroppedFlags returns the flags that before has, and that after has only at their defaults. It leaves out --trust, without
+// which every file is held, and --host-key, which SFTP demands anyway.
+func DroppedFlags(before, after *link.Config) (dropped []string) {
+	had, has := flagsOf(before), flagsOf(after)
+	defaultsBefore, defaultsAfter := defaultFlags(before.Format), defaultFlags(after.Format)
+	for i, flag := range had {
+		isHarmless := flag.name == "trust" || flag.name == "host-key"
+		if !isHarmless && flag != has[i] && flag != defaultsBefore[i] && has[i] == defaultsAfter[i] {
+			dropped = append(dropped, "--"+flag.name)
+		}
+	}
+	return dropped
+}
+
+// defaultFlags returns the flags of a connection for which only the folders are given. The default of --silence depends on
+// the format.
+func defaultFlags(format string) []flag {
+	values := Values{Silence: defaultSilence(format)}
+	var c link.Config
+	_ = values.readOptions(&c) // The defaults are valid.
+	return flagsOf(&c)
+}
+
+type flag struct{ name, value string }
+
+// flagsOf returns all flags of a configuration, always in the same order.
+func flagsOf(c *link.Config) []flag {
+	var cutoffs, days, closed []string
 	for _, second := range c.Calendar.Cutoffs {
 		cutoffs = append(cutoffs, time.Unix(second, 0).UTC().Format(time.TimeOnly))
 	}
@@ -169,17 +211,12 @@ func Flags(c *link.Config) string {
 	if c.Direct {
 		upload = uploadDirect
 	}
-	for _, flag := range [][2]string{
+	return []flag{
 		{"send", c.Send}, {"fetch", c.Fetch}, {"host-key", c.HostKey}, {"pgp", fingerprint(c.BankKey)}, {"trust", string(c.Trust)},
 		{"every", durationOf(c.Every).String()}, {"silence", durationOf(c.Silence).String()}, {"cutoff", strings.Join(cutoffs, ",")},
 		{"zone", c.Calendar.Zone}, {"days", strings.Join(days, ",")}, {"closed", strings.Join(closed, ",")},
 		{"fetch-only", strings.Join(c.FetchOnly, ",")}, {"format", c.Format}, {"initiator-id", c.Initiator}, {"file-name", c.FileName}, {"upload", upload},
-	} {
-		if flag[1] != "" {
-			flags = append(flags, fmt.Sprintf("--%s %q", flag[0], flag[1]))
-		}
 	}
-	return strings.Join(flags, " ")
 }
 
 func fingerprint(bankKey []byte) string {
