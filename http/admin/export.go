@@ -18,12 +18,14 @@ import (
 var (
 	errForgotten   = fsm.Reject(fsm.Conflict, "batch_forgotten")
 	errTestRestore = fsm.Reject(fsm.Conflict, "test_restore")
+	errNotSendable = fsm.Reject(fsm.Conflict, "batch_not_sendable")
 )
 
 var exportCodes = api.Codes{
 	payment.ErrPaused.Code:       {Message: "Payout exports are paused, because the bank may have received payouts that a restore or a recovery has lost."},
 	payment.ErrNoRestore.Code:    {Message: "No restore or recovery is on record, so there is nothing to resume or approve. If the cluster was restored again after this request was made, run the original command again."},
 	errForgotten.Code:            {Message: "This batch cannot be written again: it went to the bank before a restore, which lost its details. Use the original file."},
+	errNotSendable.Code:          {Message: "The file was not written, because it must not go to the bank now:"},
 	payment.ErrNotLeftOut.Code:   {Message: "This payout is not among those that an export has left out. It may be in a batch, being paid by hand, or held by screening or a block on its customer. To see the list, run coffer payment left-out."},
 	payment.ErrMayBeDebited.Code: {Message: "The payout was not failed, because its money may have left."},
 	payment.ErrNotRequeued.Code:  {Message: "The batch was not requeued:"},
@@ -39,7 +41,7 @@ func (a *area) exportRoutes() []api.Route {
 			Summary: "Put approved payouts into a new batch for the bank", Auth: auth, Rejections: payment.ExportPayouts.Rejects.And(holder...).And(errFormat, errLinkNotReady, errUnknownBatch, errTestRestore),
 		}),
 		api.Get("/payouts/batch", a.payoutBatch, api.Spec{
-			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten, link.ErrBatchState, payment.ErrRequeued, errTestRestore),
+			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten, errNotSendable, link.ErrBatchState, payment.ErrRequeued, errTestRestore),
 		}),
 		api.Post("/payouts/requeue", a.requeueBatch, api.Spec{
 			Summary: "Return the payouts of a file that the bank has refused to the queue", Auth: auth,
@@ -147,8 +149,9 @@ func (in *exportRequest) day(now store.Time) (store.Time, error) {
 
 type batchRequest struct {
 	fileRequest
-	Number int64 `query:"number" validate:"min=1"`
-	Again  bool  `query:"again" doc:"The file has been written before, so the bank may get it twice"`
+	Number     int64 `query:"number" validate:"min=1"`
+	Again      bool  `query:"again" doc:"The file has been written before, so the bank may get it twice"`
+	ForRecords bool  `query:"forRecords" doc:"The file is not for the bank, so it is written even if it must not be sent"`
 }
 
 func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) {
@@ -179,7 +182,13 @@ func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) 
 		}
 		linked, _ = link.BatchOf(v, in.Tenant, b.Number)
 		epoch = link.Epoch(v)
-		warnings = warningsOf(v, &b)
+		warnings = dangersOf(v, &b)
+		if in.Again && !in.ForRecords && len(warnings) > 0 {
+			return errNotSendable.With(fsm.Text("reason", strings.Join(warnings, " ")+" To get a copy that you will not send, add --for-records"))
+		}
+		if b.Unaddressed {
+			warnings = append(warnings, bankexport.UnaddressedWarning)
+		}
 		file, err := bankexport.File(v, a.Personal, b, in.Format)
 		out = Batch{Number: b.Number, Count: b.Count, File: string(file)}
 		return err
@@ -197,18 +206,15 @@ func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) 
 	return out, err
 }
 
-// warningsOf says what speaks against sending the file of a batch.
-func warningsOf(v *store.View, b *payment.Batch) (warnings []string) {
+// dangersOf says why the file of a batch could pay money that must not leave.
+func dangersOf(v *store.View, b *payment.Batch) (warnings []string) {
 	warnings = repeatWarnings(v, b)
-	if b.Unaddressed {
-		warnings = append(warnings, bankexport.UnaddressedWarning)
-	}
 	stops := payment.StopsOf(v, b.Tenant, b.Number)
 	if len(stops.Stopped) > 0 {
-		warnings = append(warnings, fmt.Sprintf("Payout %s has been put on hold since the batch was made (%d in all). Check why before you send this file.", stops.Stopped[0].ID, len(stops.Stopped)))
+		warnings = append(warnings, fmt.Sprintf("Payout %s has been put on hold since the batch was made (%d in all).", stops.Stopped[0].ID, len(stops.Stopped)))
 	}
-	if len(stops.Outdated) > 0 {
-		warnings = append(warnings, "The sanctions lists have changed since the payees of this batch were screened.")
+	if len(stops.Outdated)+stops.Due > 0 {
+		warnings = append(warnings, "The sanctions lists have changed since the payees of this batch were screened, and the new check has not ended yet.")
 	}
 	return warnings
 }

@@ -19,6 +19,8 @@ type paymentExportCommand struct {
 	Currency string `name:"currency" placeholder:"CODE" help:"Export only payouts in this currency. By default, pain.001 uses the currency of the oldest payout, and the other formats include all currencies."`
 	Date     string `name:"date" placeholder:"YYYY-MM-DD" help:"Day on which the bank is to pay. By default today in UTC, or the next business day. For nacha it is the next banking day in New York, and a day on which banks are closed moves to the next banking day. Banks treat a NACHA file that is dated today as same-day."`
 	Trial    bool   `name:"trial" help:"Write a pain.001 or NACHA file for your bank's test, with the real headers but no payout. It changes nothing."`
+
+	ForRecords bool `name:"for-records" help:"With --batch: write a copy that you will not send, even if the bank has answered for one of its payouts or one is stopped."`
 }
 
 func (paymentExportCommand) Help() string {
@@ -50,8 +52,8 @@ account to that same account, in euros in the SEPA area, in dollars in the US, o
 dismiss its two statement lines.
 
 With --batch, the file stays the same until a payee's data is erased. You may choose another format, but a batch cannot become a NACHA
-file later. The command warns if the bank has answered for a payout of the batch, if a payout has been stopped, or if the sanctions
-lists have changed. Give the bank only one file of each batch. A batch that was written again can no longer be requeued.`
+file later. The command is refused if the bank has answered for a payout of the batch, if a payout has been stopped, or until the
+payees are screened against new sanctions lists. Give the bank only one file of each batch. A batch that was written again can no longer be requeued.`
 }
 
 // Run writes a payout file to standard output. It first reports the payouts that a new batch has left out, because
@@ -59,6 +61,9 @@ lists have changed. Give the bank only one file of each batch. A batch that was 
 func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, bank bankChoice) error {
 	if e.Batch != 0 && e.Currency+e.Date != "" {
 		return exit.Usage{Err: errors.New("--batch writes an earlier batch again unchanged, so it takes neither --currency nor --date")}
+	}
+	if e.ForRecords && e.Batch == 0 {
+		return exit.Usage{Err: errors.New("--for-records needs --batch, because the payouts of a new batch count as sent")}
 	}
 	choose := bank.toExport
 	if e.Batch != 0 { // Each bank account has a batch of that number.
@@ -83,11 +88,14 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand, bank 
 			visible.Eprintln("left out:", unfit)
 		}
 		if made.Left > len(made.Unfit) {
-			visible.Eprintf("%d other payouts are not exported yet: export again for those of another currency or kind\n", made.Left)
+			visible.Eprintf("%d other payouts are not exported yet: export again for those of another currency or kind\n", made.Left-len(made.Unfit))
 		}
 		if made.Warning != "" {
 			visible.Eprintln("warning:", made.Warning)
 		}
+	}
+	if e.ForRecords {
+		write = p.operator().CopyBatch
 	}
 	b, err := write(ctx, string(tenant), e.Format, number, os.Stdout)
 	if err == nil {

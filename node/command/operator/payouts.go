@@ -26,6 +26,11 @@ func (o *Operator) ExportPayouts(ctx context.Context, tenant, format string, num
 	return o.writeBatch(ctx, url.Values{"tenant": {tenant}, "format": {format}}, number, out)
 }
 
+// CopyBatch is RewriteBatch for a file that is not meant for the bank, so the node writes it even if it must not be sent.
+func (o *Operator) CopyBatch(ctx context.Context, tenant, format string, number uint64, out io.Writer) (admin.Batch, error) {
+	return o.writeBatch(ctx, url.Values{"tenant": {tenant}, "format": {format}, "again": {"true"}, "forRecords": {"true"}}, number, out)
+}
+
 // RewriteBatch writes the file of a batch that has been written before. The node records that the bank may get it twice.
 func (o *Operator) RewriteBatch(ctx context.Context, tenant, format string, number uint64, out io.Writer) (admin.Batch, error) {
 	return o.writeBatch(ctx, url.Values{"tenant": {tenant}, "format": {format}, "again": {"true"}}, number, out)

@@ -28,7 +28,7 @@ func TestPayoutsOfALedgerKeepTheirStateAndGoOn(t *testing.T) {
 func (n *boundNode) repeatPayoutSteps() {
 	n.repeatPayoutOrder()
 	released := read(n.t, filepath.Join(n.folder, boundBatchFixture))
-	today := n.program.run("payment", "export", "--tenant", "rent", "--format", "pain.001", "--batch", "1")
+	today := n.program.run("payment", "export", "--tenant", "rent", "--format", "pain.001", "--batch", "1", "--for-records")
 	if diff := cmp.Diff(string(released), string(today)); diff != "" {
 		n.t.Errorf("the file of the batch has changed (-released +today):\n%s", diff)
 	}
