@@ -12,7 +12,7 @@ import (
 
 func TestAGrantAtMyPayVerseNamesWhoGetsIt(t *testing.T) {
 	o := openOffice(t, fsm.NewestVersion)
-	firm := o.NewFirm()
+	firm := o.NewFirm(true)
 	vera, _ := firm.Hires("vera", access.Viewer)
 	o.names[store.ID(vera.ID)] = "Vera"
 	key := bank.By(o.Bank, firm.Actor, access.GrantAccess, firm.NewKey(access.Viewer)).Key
