@@ -25,6 +25,9 @@ type AuditRecord struct {
 	Roles       []string `cbor:"10,keyasint,omitempty" since:"3"` // that Actor held then, if they are staff
 	SecondRoles []string `cbor:"11,keyasint,omitempty" since:"3"` // that Second held then
 	Waits       bool     `cbor:"12,keyasint,omitempty" since:"3"` // staff have asked for it, and another person has to agree
+
+	// Subject is whom the act concerns, where the input names them only by a hash, which the record must not keep.
+	Subject store.ID `cbor:"13,keyasint,omitempty" since:"7"`
 }
 
 // auditEnd is the end of the chain of records: without it, nobody would miss the

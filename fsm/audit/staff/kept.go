@@ -123,6 +123,18 @@ func keptInput(h fsm.Handler, payload []byte) (store.Raw, error) {
 	return store.Encode(part), nil
 }
 
+// subjectOf returns the person or key that a grant of MyPayVerse has given its role. It is empty for other commands.
+func subjectOf(ctx *fsm.Context, h fsm.Handler, encoded []byte) store.ID {
+	if h.Name() != "access.grant/1" || legacyOmitsSubjects(ctx) {
+		return ""
+	}
+	result := h.Result()
+	if store.Decode(encoded, result) != nil {
+		return ""
+	}
+	return store.ID(Member(reflect.ValueOf(result).Elem(), "Grant.Holder").String())
+}
+
 // waits tells from its result that a command which counts its own approvals has changed nothing yet.
 func waits(ctx *fsm.Context, h fsm.Handler, encoded []byte) bool {
 	result := h.Result()

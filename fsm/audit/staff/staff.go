@@ -67,6 +67,7 @@ func record(ctx *fsm.Context, act fsm.StaffAct) (err error) {
 		return err
 	}
 	row.Waits = row.Waits || waits(ctx, h, result)
+	row.Subject = subjectOf(ctx, h, result)
 	row.Input, err = keptInput(h, row.Input)
 	if err != nil {
 		return fmt.Errorf("%s: %w", row.Command, err)

@@ -26,20 +26,19 @@ func writePartnerKey(s *sentence, path string) {
 	s.newKey(keys)
 }
 
-// writeGrantee names the person or the new key that gets a role at a customer of MyPayVerse. The record has only a hash of the
-// person's address, which may belong to a later account by now.
-func writeGrantee(s *sentence, path string) {
-	email := s.in.text("Email")
-	if email == "" {
-		writePartnerKey(s, path)
+// writeGrantee names the person or the new key that has got a role at a customer of MyPayVerse. A grant that waits or was
+// refused has none.
+func writeGrantee(s *sentence, _ string) {
+	if s.Subject == "" {
 		return
 	}
-	u, isKnown := identity.ByEmail(s.View, identity.MyPayVerse, email)
-	if !isKnown || u.CreatedAt > s.Time {
-		s.plain("a person who has no account now")
+	s.plain(" to ")
+	if _, isUser := s.findUser(s.Subject); isUser {
+		s.user(s.Subject)
 		return
 	}
-	s.user(u.ID)
+	s.plain("the key ")
+	s.object("key", string(s.Subject), string(s.Subject))
 }
 
 // newKey names the one of these keys that the act has made. A record has no id of it, but its hash and

@@ -69,7 +69,7 @@ type Granted struct {
 // owner who grants a person the role that they have confirms them, see Apart.
 var GrantAccess = fsm.Command[NewGrant, Granted]{
 	Name: "access.grant/1", Rejects: Refusals.And(ErrRole, identity.ErrNoUser, ErrLastOwner, ErrFull),
-	Words: fsm.Words{Title: "New access", Act: "grant the role {Role} at {customer:Customer} to {grantee:Customer}", Group: "access"},
+	Words: fsm.Words{Title: "New access", Act: "grant the role {Role} at {customer:Customer}{grantee:Customer}", Group: "access"},
 }
 
 func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
