@@ -86,7 +86,7 @@ func (n *Node) applyEnvironment(ctx context.Context) error {
 		return err
 	}
 	if refusal != nil {
-		n.refuseStart(refusal)
+		modeGuardOf(n).refuse(refusal)
 		return refusal
 	}
 	if n.site.IsSuperseded() { // A superseded site accepts no settings, but must still start and serve reads.

@@ -199,7 +199,7 @@ func (n *Node) start(ctx context.Context) error {
 	n.background.Go(n.guardDisk)
 	n.background.Go(n.watchTrialBalance)
 	if n.config.Mode == settings.Development {
-		n.beside(n.leaveProduction)
+		n.beside(modeGuardOf(n).watch)
 	}
 	n.beside(n.archive.Watch)
 	n.beside(n.judge.Run)

@@ -66,7 +66,7 @@ func (n *Node) wireArchive() {
 }
 
 func (n *Node) wireKeys() (err error) {
-	n.personal, err = personal.New(personal.Options{Given: n.given, Reader: n, RehearsalID: n.rehearsalID()})
+	n.personal, err = personal.New(personal.Options{Given: n.given, Reader: n, RehearsalID: rehearsalID(n.dir)})
 	if err != nil {
 		return err
 	}

@@ -92,26 +92,35 @@ func (c *Config) checkBooksIn(db *store.DB) error {
 	return c.checkBooks(v)
 }
 
-// refuseStart ends a running node whose configuration turns out not to fit its books, as when it has just joined a cluster.
-func (n *Node) refuseStart(refusal error) {
-	if n.broken.CompareAndSwap(nil, &refusal) {
-		n.logger.Error("this node cannot serve", "err", refusal)
-	}
-	n.end(refusal)
+// modeGuard ends a running node whose configuration turns out not to fit its books. A node with peers may get production's books
+// at any moment, from the log or as a snapshot.
+type modeGuard struct {
+	config  *Config
+	machine *fsm.Machine
+	latest  func() *store.View
+	refuse  func(refusal error) // ends the node
 }
 
-// developmentRefusal returns a function that says why a development node must not serve its present state, or nil.
-// A node with peers may get production's books at any moment, from the log or as a snapshot.
-func (n *Node) developmentRefusal() func() *error {
-	return api.Settings(api.Services{Revision: n.machine.Revision, Latest: n.db.Latest}, func(v *store.View) error { return n.config.checkBooks(v) })
+func modeGuardOf(n *Node) modeGuard {
+	return modeGuard{config: &n.config, machine: n.machine, latest: n.db.Latest, refuse: func(refusal error) {
+		if n.broken.CompareAndSwap(nil, &refusal) {
+			n.logger.Error("this node cannot serve", "err", refusal)
+		}
+		n.end(refusal)
+	}}
 }
 
-// guardDevelopment keeps a development node from answering any request on production's books.
-func (n *Node) guardDevelopment(next http.Handler) http.Handler {
-	if n.config.Mode != settings.Development {
+// refusal returns a function that says why a development node must not serve its present state, or nil.
+func (g modeGuard) refusal() func() *error {
+	return api.Settings(api.Services{Revision: g.machine.Revision, Latest: g.latest}, func(v *store.View) error { return g.config.checkBooks(v) })
+}
+
+// wrap keeps a development node from answering any request on production's books.
+func (g modeGuard) wrap(next http.Handler) http.Handler {
+	if g.config.Mode != settings.Development {
 		return next
 	}
-	refusal := n.developmentRefusal()
+	refusal := g.refusal()
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if *refusal() != nil {
 			http.Error(w, "This node runs in development mode, and does not serve the books of production.", http.StatusServiceUnavailable)
@@ -121,11 +130,11 @@ func (n *Node) guardDevelopment(next http.Handler) http.Handler {
 	})
 }
 
-// leaveProduction ends a development node as soon as its books are those of production.
-func (n *Node) leaveProduction(ctx context.Context) {
-	applied, stop := n.machine.Watch()
+// watch ends a development node as soon as its books are those of production.
+func (g modeGuard) watch(ctx context.Context) {
+	applied, stop := g.machine.Watch()
 	defer stop()
-	refusal := n.developmentRefusal()
+	refusal := g.refusal()
 	for *refusal() == nil {
 		select {
 		case <-applied:
@@ -133,5 +142,5 @@ func (n *Node) leaveProduction(ctx context.Context) {
 			return
 		}
 	}
-	n.refuseStart(*refusal())
+	g.refuse(*refusal())
 }

@@ -30,8 +30,8 @@ func (n *Node) setGate() error {
 }
 
 // rehearsalID returns the cluster id of a rehearsal, and "" on a live node.
-func (n *Node) rehearsalID() string {
-	if id := n.dir.Identity.ClusterID; datadir.IsRehearsal(id) {
+func rehearsalID(dir *datadir.DataDir) string {
+	if id := dir.Identity.ClusterID; datadir.IsRehearsal(id) {
 		return id
 	}
 	return ""

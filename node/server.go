@@ -203,7 +203,7 @@ func (n *Node) listen(public *coffer.Server, operators http.Handler) (*server, e
 	}
 	listener := listen.LimitConnections(port, n.config.Connections)
 	s := &server{
-		api: public, public: api.NewHTTPServer(listen.MarkBusy(listen.StayOnTLS(n.closeWhileDraining(n.activity.watch(n.guardDevelopment(n.barrier.Public(public)))))), n.logger),
+		api: public, public: api.NewHTTPServer(listen.MarkBusy(listen.StayOnTLS(n.closeWhileDraining(n.activity.watch(modeGuardOf(n).wrap(n.barrier.Public(public)))))), n.logger),
 		admin: api.NewHTTPServer(n.barrier.Admin(operators), n.logger), socket: n.dir.File(datadir.AdminSocket),
 	}
 	s.admin.ConnContext = withUser
