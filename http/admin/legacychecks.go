@@ -4,6 +4,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/settings"
+	"coffer/store"
 )
 
 // legacyCheck is a safety check that could be off before version 7.
@@ -14,8 +15,20 @@ type legacyCheck struct {
 	text  string
 }
 
+const staffKeys = "A key that staff issue can only replace itself, and an older key that they may have seen needs an approver to move money."
+
 // legacyChecks lists them in the order in which operators read them: first the shared ones, then those of each API.
 var legacyChecks = []legacyCheck{
+	{"", isNew, "A request that moves money, or that makes or limits a key or a card, is refused if it has an unknown field or query parameter."},
+	{"", isNewInProduction, "Backup files are encrypted under the data key, unless a recipient is configured or you give --unencrypted."},
+	{"", isNew, "The backup directory gets an encrypted copy of each archive file, and coffer archive stops while that copy cannot be written."},
+	{"", isNew, "The copies that a bank connection keeps in COFFER_LINK_DIR are encrypted."},
+	{"", isNew, "Each restore or recovery signs checkpoints under an origin of its own, for which auditors need this release."},
+	{"", isNewInProduction, "The cluster refuses development mode and the sandbox for the books of production, whichever node asks."},
+	{"", isNewInProduction, "Checkpoints, proofs and the length of the hash chain need a key or a token, unless COFFER_PUBLIC_CHAIN is 1."},
+	{"", isNew, "A new webhook needs a key with the scope read, and stops when the key or person that set its URL loses access."},
+	{"", isNew, "A period, an account, a wallet or a bank account cannot be closed while a request that needs it waits for approval."},
+	{"", isNew, "The addenda of new NACHA batches have a full stop in place of the separators *, ~ and \\."},
 	{"", switchedOff(settings.LegacyPauseExports), "After a restore or a recovery, no payout is exported until an operator runs coffer payment resume."},
 	{"", belowLevel(5), "After a restore, a payout that may have been cancelled since the backup waits for a new decision."},
 	{"", switchedOff(settings.LegacyPayoutsWithoutAddress), "A payout that lacks a required postal address or the payee's bank is left out of the bank file."},
@@ -47,12 +60,18 @@ var legacyChecks = []legacyCheck{
 	{identity.AEVION, newDefault(settings.StaffEntries.Setting), "Only a ledger-admin or the service key can append external entries to the hash chain (AEVION_STAFF_ENTRIES)."},
 	{identity.AEVION, newDefault(settings.StripeLiveOnly.Setting), "Payments in Stripe's test mode are not credited to wallets, except in a sandbox (QPAYNET_STRIPE_LIVE_ONLY)."},
 
+	{identity.Qash, isNewInProduction, staffKeys},
+	{identity.Qash, isNew, "The payouts of a suspended partner wait until its suspension ends."},
 	{identity.Qash, switchedOff(settings.LegacyQashCheckEntries), "A manual entry for a partner is refused if a recent bank statement has booked the same amount."},
 	{identity.Qash, staffActAlone, "A key for a partner needs a second member of staff, except the first key of a partner without money."},
 
+	{identity.VaultsPay, isNewInProduction, staffKeys},
+	{identity.VaultsPay, isNew, "The transfers of a suspended app to other banks wait until its suspension ends."},
+	{identity.VaultsPay, isNew, "A link to the card page ends with the credential that made it."},
 	{identity.VaultsPay, staffActAlone, "The first credential cannot send money, and a member of staff approves bank entries, credit limits, disputes and credentials that can spend."},
 	{identity.VaultsPay, newDefault(settings.StrangerKeys.Setting), "A node decrypts at most 30 session keys a minute for an IP address that sends no valid token (VAULTSPAY_RATE_LIMIT_NO_TOKEN)."},
 
+	{identity.VirtuOZ, isNew, "Ether needs 96 confirmations in place of 32 if the signer does not say that its block is finalized."},
 	{identity.VirtuOZ, switchedOff(settings.LegacyBranchAfterRestore), "After a restore, deposit addresses come from a new branch of the key, so that none is issued twice."},
 	{identity.VirtuOZ, switchedOff(settings.LegacyRequireAccountKey), "Deposit addresses come only from an account-level extended public key (depth 3)."},
 	{identity.VirtuOZ, belowLevel(5), "The people named in a Travel Rule record are screened against the sanctions lists."},
@@ -60,6 +79,8 @@ var legacyChecks = []legacyCheck{
 	{identity.VirtuOZ, staffActAlone, "It takes two officers to decide a dispute, however small the contract."},
 	{identity.VirtuOZ, staffActAlone, "It takes two members of staff to reverse a deposit or to mark a payout as paid."},
 
+	{identity.MyPayVerse, isNewInProduction, staffKeys},
+	{identity.MyPayVerse, isNew, "On Ethereum, a transaction needs 96 confirmations in place of 32 if the RPC node names no finalized block."},
 	{identity.MyPayVerse, newDefault(settings.MyPayVerseMFA.Setting), "Administrators, and those who manage or approve for a customer, need a login with a second factor (MYPAYVERSE_REQUIRE_MFA)."},
 	{identity.MyPayVerse, newDefault(settings.MyPayVerseIndependent.Setting), "Two users cannot approve each other's requests if one of them alone gave the other their role (MYPAYVERSE_INDEPENDENT_APPROVAL)."},
 	{identity.MyPayVerse, staffActAlone, "An administrator needs a second person to pay out a customer's tokens, also through accounts and keys that they have let in."},
@@ -77,6 +98,11 @@ func (u upgrade) waitingChecks() []SafetyCheck {
 	}
 	return checks
 }
+
+// isNew stands for a check that no release before version 7 has.
+func isNew(u upgrade) bool { return store.VersionOf(u.view) < 7 }
+
+func isNewInProduction(u upgrade) bool { return isNew(u) && settings.InProduction(u.view) }
 
 func belowLevel(level int64) func(upgrade) bool {
 	return func(u upgrade) bool { return settings.WasBelowLevel(u.view, level) }
