@@ -17,6 +17,8 @@ func (a *area) activationRoutes() []api.Route {
 		api.Post("/set-pin", a.setPIN, write("Set the PIN of a physical card", issuing.SetPIN.Rejects)),
 		api.Post("/activate-card", a.activate, api.Spec{
 			Summary: "Activate a delivered card", Scope: wire.Issuing, Rejections: issuing.ActivateCard.Rejects, NoDryRun: true,
+			// A client may send all that is printed on the card.
+			Accepts: []string{"cvv"},
 		}),
 	}
 }

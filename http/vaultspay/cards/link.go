@@ -17,7 +17,11 @@ func (a *area) linkRoutes() []api.Route {
 			Summary: "Make a link to the hosted card page", Description: "It lives ten minutes and works for one success; five failures end it.",
 			Scope: wire.CardPage, Rejections: issuing.MakeLink.Rejects, NoDryRun: true,
 		}),
-		api.Post("/card-page", a.visit, api.Spec{Summary: "Do what a link is for, as the hosted page does", Scope: wire.Login, Rejections: issuing.UseLink.Rejects}),
+		api.Post("/card-page", a.visit, api.Spec{
+			Summary: "Do what a link is for, as the hosted page does", Scope: wire.Login, Rejections: issuing.UseLink.Rejects,
+			// A client may send the whole link back.
+			Accepts: []string{"hostedUrl", "expiresAt"},
+		}),
 	}
 }
 

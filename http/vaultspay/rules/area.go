@@ -27,7 +27,11 @@ func New(s api.Services) []api.Area {
 	a, noCard := &area{s}, fsm.Rejections{issuing.ErrNoCard}
 	return []api.Area{wire.Area("rules", "/re/api/v1", "Rules", words, []api.Route{
 		api.Get("/card-security", listSettings, api.Spec{Summary: "The security settings of a card", Scope: wire.Read, Rejections: noCard}),
-		api.Put("/card-security", a.setSetting, api.Spec{Summary: "Change one setting", Scope: wire.Issuing, Rejections: clearing.SetSecurity.Rejects}),
+		api.Put("/card-security", a.setSetting, api.Spec{
+			Summary: "Change one setting", Scope: wire.Issuing, Rejections: clearing.SetSecurity.Rejects,
+			// A client may send the whole setting back. The value is required, and decides.
+			Accepts: []string{"title", "description", "enabled"},
+		}),
 		api.Patch("/card-security/reset", a.resetSettings, api.Spec{Summary: "Switch all settings off", Scope: wire.Issuing, Rejections: clearing.SetSecurity.Rejects}),
 		api.Get("/card-controls", showControls, api.Spec{Summary: "Where a card, or every card, may pay", Scope: wire.Read, Rejections: noCard}),
 		api.Put("/card-controls", a.setControls, api.Spec{
@@ -38,7 +42,11 @@ func New(s api.Services) []api.Area {
 			Summary: "Limits and their use", Scope: wire.Read, Rejections: noCard.And(holder.ErrNoHolder),
 			Description: "Those of a card; without one those of a user's transfers; without either those of the app's own user.",
 		}),
-		api.Put("/transaction-limits", a.setLimit, api.Spec{Summary: "Change one limit", Scope: wire.Issuing, Rejections: clearing.SetLimit.Rejects}),
+		api.Put("/transaction-limits", a.setLimit, api.Spec{
+			Summary: "Change one limit", Scope: wire.Issuing, Rejections: clearing.SetLimit.Rejects,
+			// A client may send the whole limit back. The value is required, and decides.
+			Accepts: []string{"frequency", "limitType", "currencyCode", "slug", "operator", "thirdPartyConfig", "limit", "allowedLimit", "used", "userId"},
+		}),
 	})}
 }
 
