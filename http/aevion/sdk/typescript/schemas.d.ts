@@ -1052,7 +1052,8 @@ export type QpaynetHealthResponse = {
   status: string;
   stuckWebhookDeliveries: number;
   timestamp: string;
-  wallets: number;
+  /** In production only for staff who see money, unless COFFER_PUBLIC_CHAIN is on */
+  wallets?: number;
 };
 
 export type QpaynetHistoryResponse = {
@@ -1561,7 +1562,8 @@ export type VeilnetxHeadResponse = {
 export type VeilnetxHealthResponse = {
   /** ok or down */
   db: string;
-  height: number;
+  /** In production only with a token, unless COFFER_PUBLIC_CHAIN is on */
+  height?: number;
   lastEntryAt: string | null;
   service: string;
   /** ok, degraded or down */
@@ -1689,7 +1691,8 @@ export type ZtideEventView = {
 export type ZtideHealthResponse = {
   /** ok or down */
   db: string;
-  rankedUsers: number;
+  /** In production only for staff who see money, unless COFFER_PUBLIC_CHAIN is on */
+  rankedUsers?: number;
   service: string;
   /** ok, degraded or down */
   status: string;
