@@ -66,7 +66,9 @@ var verbs = []verb{
 			b.same(t)
 			mustRun(t, "verify", "--data-dir", b.dir)
 		}},
-	{name: "backup restore", arguments: func(b *verbBench) []string { return []string{"backup", "restore", "--take-over", "--data-dir", b.dir, b.backup} },
+	{name: "backup restore", arguments: func(b *verbBench) []string {
+		return []string{"backup", "restore", "--take-over", "--data-dir", b.dir, b.backup}
+	},
 		after: func(t *testing.T, b *verbBench) {
 			b.restoreAgain(t)
 			mustRun(t, "check", "--data-dir", b.dir)
