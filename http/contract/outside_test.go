@@ -14,7 +14,11 @@ import (
 	"testing"
 	"time"
 
+	"coffer/fsm"
+	"coffer/fsm/clerk"
+	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/admin"
 	"coffer/http/api/clock/clocktest"
@@ -88,6 +92,8 @@ func (o *outside) act(act string, wish outsideWish) (err error) {
 		_, err = o.operator.DismissLine(o.t.Context(), wish.ID, "Not ours")
 	case "undo":
 		err = o.undo(wish.ID)
+	case "correction":
+		o.requestCorrection(wish.Date)
 	case "batch":
 		err = o.sendBatch(wish.Handling)
 	case "ach":
@@ -113,6 +119,19 @@ func (o *outside) undo(line string) error {
 	})
 	_, err := book.UndoLine.Submit(askedBy(o.t, key.Actor()), o.node, book.Undoing{Line: store.ID(line)})
 	return err
+}
+
+// requestCorrection lets an accountant ask for a posting of one minor unit from bank to ann, which then waits for a colleague.
+func (o *outside) requestCorrection(date string) {
+	day, err := time.Parse(time.DateOnly, date)
+	if err != nil {
+		o.t.Fatal(err)
+	}
+	who := signUp(o.t, o.node, "alma")
+	operate(o.t, o.node, identity.GrantRole, identity.RoleChange{Subject: subject(who), Role: identity.Accountant})
+	draft := book.Draft{Postings: []book.Posting{bank.Move("bank", "ann", 1)}, Day: ledger.DayOf(store.TimeOf(day))}
+	accountant := fsm.Actor{Kind: fsm.User, Tenant: identity.AEVION, ID: who.id, Session: who.session}
+	submit(o.t, o.node, accountant, clerk.Do, clerk.TaskOf(o.tenant, book.Post, draft))
 }
 
 // sendBatch gives the bank a pain.001, which it answers with a pain.002.

@@ -52,6 +52,7 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"paths":       walkPaths,
 		"transport":   walkTransport,
 		"books":       walkLargeBooks,
+		"unfinalized": walkUnfinalized,
 		"screening":   walkOutdatedScreening,
 	}
 	left = len(roads)

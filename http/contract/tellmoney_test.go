@@ -26,11 +26,11 @@ func TestMoneyOverARailIsTold(t *testing.T) {
 	checkout := must[struct{ ID string }](t, c, "POST", "/api/qpaynet/deposit/checkout", ann.token, fmt.Sprintf(`{"walletId":%q,"amountKzt":10000}`, purse)).ID
 	paid := must[struct{ TransactionID string }](t, c, "POST", "/api/qpaynet/deposit/confirm-stub", ann.token, fmt.Sprintf(`{"id":%q}`, checkout)).TransactionID
 	must[any](t, c, "POST", "/api/qpaynet/admin/refund", admin.token, fmt.Sprintf(`{"txId":%q,"amountKzt":4000,"reason":"paid twice"}`, paid))
-	for _, end := range []string{"mark-paid", "reject"} {
+	for _, end := range [][2]string{{"mark-paid", "{}"}, {"reject", `{"reason":"no such number"}`}} {
 		payout := must[struct{ ID string }](t, c, "POST", "/api/qpaynet/payouts", ann.token,
 			fmt.Sprintf(`{"walletId":%q,"amountKzt":1000,"method":"kaspi","destination":"+77011234567"}`, purse)).ID
 		must[any](t, c, "POST", "/api/qpaynet/admin/payouts/"+payout+"/approve", admin.token, "")
-		must[any](t, c, "POST", "/api/qpaynet/admin/payouts/"+payout+"/"+end, admin.token, `{"reason":"no such number"}`)
+		must[any](t, c, "POST", "/api/qpaynet/admin/payouts/"+payout+"/"+end[0], admin.token, end[1])
 	}
 	var heard []string
 	left := regexp.MustCompile(`"balanceKzt":\d+`)
