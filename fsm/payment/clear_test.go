@@ -334,3 +334,16 @@ func TestCapitalWaitsForVersion5(t *testing.T) {
 	d.As(d.first)
 	_ = fsmtest.Rejects(d.Machine, payment.ClearLine, order, payment.ErrLineUnfit)
 }
+
+func TestALineCanGoBackWhenTheUserIsDeletedUnderARequestToCreditIt(t *testing.T) {
+	d := openClearing(bank.New(t, fsmtest.Options{}), identity.AEVION)
+	line := strayLine("L1", 700)
+	credit := d.order(line, payment.AsCredit)
+	wish := approval.Decide{ID: bank.By(d.Bank, d.first, approval.AskFor, credit.Act()).Wish.ID}
+	bank.By(d.Bank, d.owner, identity.DeleteAccount, identity.Delete{Version: 1})
+	d.As(d.second)
+	_ = fsmtest.Rejects(d.Machine, approval.ApproveWish, wish, wallet.ErrInactive)
+	d.Equal([]any{new(d.line("L1")).Waits(), d.Balance(d.to)}, []any{true, ledger.Amount(0)})
+	fsmtest.Must(d.Machine, approval.RejectWish, wish)
+	d.Equal(d.payment(d.clear(line, payment.AsReturn).Payment).Amount, ledger.Amount(700))
+}
