@@ -33,7 +33,7 @@ choice. A long run prints its progress, and a run that exports an erasure warns 
   - accounts: name, sequence, changed_at, type, currency, decimals, status, metadata
   - limits: account, sequence, changed_at, overdraft, ceiling
   - holds: id, sequence, changed_at, debit, credit, amount, captured, remaining, currency, status, expires_at, reference, description, metadata
-  - erasures: transaction_id, sequence, erased_at
+  - erasures: transaction_id, sequence, erased_at, hold_id, account
 
 To read them:
 

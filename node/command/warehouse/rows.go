@@ -75,9 +75,11 @@ type (
 	}
 
 	erasureRow struct {
-		TransactionID string `parquet:"transaction_id"`
-		Sequence      int64  `parquet:"sequence"`
-		ErasedAt      int64  `parquet:"erased_at,timestamp(millisecond)"`
+		TransactionID string  `parquet:"transaction_id"` // empty for a hold or an account, because the column is not optional in older files
+		Sequence      int64   `parquet:"sequence"`
+		ErasedAt      int64   `parquet:"erased_at,timestamp(millisecond)"`
+		HoldID        *string `parquet:"hold_id,optional"`
+		Account       *string `parquet:"account,optional"`
 	}
 )
 
@@ -123,7 +125,9 @@ func rowsOf(page *changes.Page) (rows pageRows, err error) {
 		})
 	}
 	for _, e := range page.Erasures {
-		rows.erasures = append(rows.erasures, erasureRow{TransactionID: e.Transaction, Sequence: e.Sequence, ErasedAt: milliseconds(e.ErasedAt)})
+		rows.erasures = append(rows.erasures, erasureRow{
+			TransactionID: e.Transaction, Sequence: e.Sequence, ErasedAt: milliseconds(e.ErasedAt), HoldID: orNull(string(e.Hold)), Account: orNull(e.Account),
+		})
 	}
 	return rows, nil
 }

@@ -39,10 +39,12 @@ type Limits struct {
 	ChangedAt api.Time `json:"changedAt"`
 }
 
-// Erasure says that the earlier versions of a transaction have lost their texts.
+// Erasure says that the earlier versions of a transaction, a hold or an account have lost their texts.
 type Erasure struct {
-	Transaction string   `json:"transactionId"`
-	Sequence    int64    `json:"sequence" doc:"That of the transaction's version without texts, which is on the same page"`
+	Transaction string   `json:"transactionId" doc:"Empty for a hold or an account"`
+	Hold        store.ID `json:"holdId,omitempty"`
+	Account     string   `json:"account,omitempty"`
+	Sequence    int64    `json:"sequence" doc:"That of the version without texts, which is on the same page. That of a hold is there only if holds are included"`
 	Height      uint64   `json:"height" doc:"The place in the hash chain at which the erasure is recorded"`
 	ErasedAt    api.Time `json:"erasedAt"`
 }
@@ -74,9 +76,10 @@ func (p *pageWriter) addIncluded(e *book.Event) {
 		p.addHold(e)
 	case book.AccountCreated, book.AccountUpdated, book.AccountErased:
 		p.addLimits(e)
-	case book.TransactionErased:
-		p.addErasure(e)
 	default:
+	}
+	if p.Erasures != nil && (e.Type == book.TransactionErased || e.Type == book.HoldErased || e.Type == book.AccountErased) {
+		p.addErasure(e)
 	}
 }
 
@@ -112,16 +115,22 @@ func limitOrNull(limit ledger.Amount) *int64 {
 	return new(int64(limit))
 }
 
-// addErasure also adds a version without texts, so that a reader of the latest versions forgets them.
+// addErasure also adds a transaction's version without texts, so that a reader of the latest versions forgets them. A hold
+// and an account get that version as they get any other.
 func (p *pageWriter) addErasure(e *book.Event) {
-	if p.Erasures == nil {
-		return
-	}
-	t := e.Transaction(p.view)
-	row := Erasure{Transaction: t.ID, Sequence: int64(e.At), Height: ledger.HeightAfter(p.view, e.At), ErasedAt: api.Time(e.At)}
+	row := Erasure{Sequence: int64(e.At), Height: ledger.HeightAfter(p.view, e.At), ErasedAt: api.Time(e.At)}
 	if p.ledger.BuiltIn() {
 		row.Sequence = int64(row.Height) // Its other sequences are heights too.
 	}
+	switch e.Type {
+	case book.HoldErased:
+		row.Hold = e.Subject
+	case book.AccountErased:
+		row.Account = e.Account(p.view).Name
+	default:
+		t := e.Transaction(p.view)
+		row.Transaction = t.ID
+		p.addTransaction(t, e, row.Sequence)
+	}
 	p.Erasures = append(p.Erasures, row)
-	p.addTransaction(t, e, row.Sequence)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"coffer/fsm/audit/seal"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
@@ -131,4 +132,20 @@ func TestAWrongQueryIsRefusedWithItsCause(t *testing.T) {
 			t.Errorf("got %v, want %s", err, cause)
 		}
 	}
+}
+
+func TestAnErasedHoldAndAnErasedAccountAreAmongTheErasures(t *testing.T) {
+	b, _ := openHotel(t)
+	texts := book.Texts{Sealed: "sealed"}
+	hold := fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "till", 5), Texts: texts}).State.ID
+	fsmtest.Must(b.Machine, book.ChangeAccount, book.Change{Name: "ann", SetTexts: true, Texts: texts})
+	before := mustRead(b, "shop", Query{}).Cursor
+	bank.By(b, bank.Root, seal.EraseOpenings, seal.Erasure{Holds: []string{string(hold)}, Ledger: "shop", Accounts: []string{"ann"}})
+
+	page := mustRead(b, "shop", Query{After: before, Include: IncludeAll})
+	ofHold, ofAccount := page.Holds[0], page.Accounts[0]
+	b.Equal(page.Erasures, []Erasure{
+		{Hold: hold, Sequence: ofHold.Sequence, Height: page.ChainSize, ErasedAt: ofHold.ChangedAt},
+		{Account: "ann", Sequence: ofAccount.Sequence, Height: page.ChainSize, ErasedAt: ofAccount.ChangedAt},
+	})
 }
