@@ -29,6 +29,7 @@ func ownLedgers(b *bank.Bank) {
 	bank.By(b, bank.Root, book.ImportStep, book.Step{
 		Ledger: "bakery", File: "f", Accounts: []book.Opening{{Name: "capital", Kind: ledger.Equity, Currency: "EUR"}},
 		Drafts: []book.Draft{{Postings: []book.Posting{bank.Move("cash", "capital", 7)}, Reference: book.Reference{Facts: []byte{1}, Text: "import:1"}}},
+		Past:   []book.Past{{Kind: book.PastPayout, Reference: "paid-before"}, {Kind: book.PastLines, Through: 20200131}},
 	})
 	texts := book.Texts{Sealed: "sealed", Tags: []store.Bytes16{{1}}}
 	fsmtest.Must(b.Machine, book.ChangeAccount, book.Change{Name: "ann", SetOverdraft: true, Overdraft: 50, SetTexts: true, Texts: texts})

@@ -36,6 +36,7 @@ const linesDescription = "Unless a line may repeat another one, the import appli
 	"* The line has a deposit reference, but you may have posted its money already.\n" +
 	"* Only the payer's end-to-end id names the transaction, which is older than the first statement. Its money may be in the opening " +
 	"balance.\n" +
+	"* The ledger is a copy, and the old ledger has statement lines of this day or a later one.\n" +
 	"* The transaction that the line names is in an archive that is not mounted.\n" +
 	"* A later file supplies the deposit reference of an unmatched line, but you have meanwhile posted the same amount on the asset account " +
 	"that mirrors the bank.\n\n" +

@@ -22,6 +22,10 @@ func onLineOffered(ctx *fsm.Context, o *payment.Offer) error {
 		o.Reason = payment.OtherCurrency
 		return nil
 	}
+	if mayBeInherited(ctx, o.Line) {
+		o.Reason = payment.Doubtful
+		return nil
+	}
 	named, conflicts := b.findNamedTransaction(ctx, o)
 	if conflicts {
 		o.Reason = payment.Conflicting

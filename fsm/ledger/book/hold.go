@@ -96,6 +96,9 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 			first.Texts = p.Texts.Sealed
 			return first, nil
 		}
+		if err := checkNotInherited(ctx, name, PastHold, h.Reference); err != nil {
+			return Hold{}, err
+		}
 	}
 	if err := checkScreeningClear(ctx, name, p.Screening); err != nil {
 		return Hold{}, err

@@ -90,9 +90,10 @@ type Step struct {
 	// Originals marks some drafts as reversals. Such a draft gets the postings of its original, with debit
 	// and credit swapped.
 	Originals []Original `cbor:"5,keyasint,omitempty" since:"3"`
-	// Holds and Statuses come from the copy of another ledger.
+	// Holds, Statuses and Past come from the copy of another ledger.
 	Holds    []CopiedHold   `cbor:"6,keyasint,omitempty" since:"7"`
 	Statuses []CopiedStatus `cbor:"7,keyasint,omitempty" since:"7"`
+	Past     []Past         `cbor:"8,keyasint,omitempty" since:"7"`
 }
 
 // Original names the transaction that a draft of a step reverses: by its id if the ledger had it
@@ -112,9 +113,10 @@ type Stepped struct {
 	Faults     []Fault `cbor:"3,keyasint,omitempty"`
 	Placed     uint64  `cbor:"4,keyasint,omitempty" since:"7"`
 	Restricted uint64  `cbor:"5,keyasint,omitempty" since:"7"` // accounts that have got their status
+	Inherited  uint64  `cbor:"6,keyasint,omitempty" since:"7"` // of Step.Past
 }
 
-// Fault is a refused item of a step. Items are numbered from 0: the accounts, the drafts, the holds and then the statuses.
+// Fault is a refused item of a step. Items are numbered from 0: the accounts, the drafts, the holds, the statuses and then the past.
 type Fault struct {
 	Item    uint64         `cbor:"1,keyasint,omitempty"`
 	Refusal *fsm.Rejection `cbor:"2,keyasint"`
@@ -198,6 +200,10 @@ func (done *Stepped) apply(ctx *fsm.Context, s *Step) error {
 	for i := 0; i < len(s.Statuses) && err == nil; i++ {
 		repeated, refusal := s.Statuses[i].set(ctx, s.Ledger)
 		err = count(first+len(s.Holds)+i, &done.Restricted, repeated, refusal)
+	}
+	for i := 0; i < len(s.Past) && err == nil; i++ {
+		repeated, refusal := s.Past[i].inherit(ctx, s.Ledger)
+		err = count(first+len(s.Holds)+len(s.Statuses)+i, &done.Inherited, repeated, refusal)
 	}
 	return err
 }

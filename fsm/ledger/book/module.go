@@ -30,7 +30,7 @@ func Module() fsm.Module {
 			Unbound: []store.Shape{
 				keyRates, accountTexts, accountTags, events, allDetails, transactionTags, references, importPermits, payees,
 				keyPermits, revisions, holdDetails, holdTags, endedHoldings, screenings, screeningEvents, approvedSums,
-				unstated, indexStarts, lineSteps, undescribed, hiddenParties,
+				unstated, indexStarts, lineSteps, undescribed, hiddenParties, inheritances,
 			},
 			Underived: map[store.Shape]string{
 				periods:    "the times of closings, and closings that have no entry yet",

@@ -95,6 +95,9 @@ func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 		ID: payment.PayoutID(ctx, name, c.Reference.Text), Status: payment.Requested, Amount: c.Amount, Destination: c.Payee,
 		Out: payment.Outgoing{Reference: c.Reference.Text, Facts: hex.EncodeToString(c.Reference.Facts), Speed: c.Speed, NamedBank: c.BankAccount},
 	}
+	if err := checkNotInherited(ctx, name, PastPayout, c.Reference.Text); err != nil {
+		return Payout{}, err
+	}
 	first, used := payment.LedgerPayout(ctx, p.ID)
 	if used && (first.Out.Facts != p.Out.Facts || c.namesOtherBankThan(&first)) {
 		return Payout{}, ErrReference.With(field("reference"), fsm.Text("payoutId", string(p.ID)))

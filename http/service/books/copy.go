@@ -20,12 +20,12 @@ import (
 // copyHeader adds to the journal's columns what another ledger needs to guard the money as this one does.
 var copyHeader = slices.Concat(journalHeader, []string{
 	"reverses", "type", "overdraft", "account_status", "ceiling", "metadata",
-	"hold", "hold_credit", "hold_amount", "hold_captured", "hold_expires", "closed_through",
+	"hold", "hold_credit", "hold_amount", "hold_captured", "hold_expires", "closed_through", "stated_through", "used_by",
 })
 
-// journalCopy writes a whole ledger for the import: the last closed day, a row for each account and for each open hold, and
-// then the journal with its postings, and with its reversals and refunds marked. It writes nothing if the ledger has
-// something that guards money and that the file cannot carry.
+// journalCopy writes a whole ledger for the import: the last closed day, what must not be done again, a row for each account
+// and for each open hold, and then the journal with its postings, and with its reversals and refunds marked. It writes
+// nothing if the ledger has something that guards money and that the file cannot carry.
 func journalCopy(out *bufio.Writer, books Source, r Request) error {
 	live, isLive := books.(*Live)
 	if !isLive || r.Ledger == "" || r.From != 0 || r.To != 0 {
@@ -40,6 +40,7 @@ func journalCopy(out *bufio.Writer, books Source, r Request) error {
 	if found.closedThrough != 0 {
 		file.write(cellsOf(map[string]string{"closed_through": found.closedThrough.String()}))
 	}
+	found.writePast(&file)
 	for a, err := range live.chart(r.Scope) {
 		if err != nil {
 			return err

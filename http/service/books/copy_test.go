@@ -130,3 +130,22 @@ func TestACopyThatWouldFreeMoneyIsRefusedBeforeItsFirstByte(t *testing.T) {
 		})
 	}
 }
+
+func TestACopyHasTheUsedReferencesAndTheLastDayOfItsLines(t *testing.T) {
+	o := shopToCopy(t)
+	bank.By(o.Bank, bank.Root, book.Bind, bank.Binding("shop"))
+	fsmtest.Must(o.Machine, book.CancelPayout, o.PayOut("=rent", "ann", 50))
+	for _, text := range []string{"room", ""} {
+		placing := book.Placing{Posting: bank.Move("ann", "bob", 1), Reference: book.Reference{Text: text}}
+		fsmtest.Must(o.Machine, book.ReleaseHold, book.Releasing{ID: fsmtest.Must(o.Machine, book.PlaceHold, placing).State.ID})
+	}
+	last := payment.DayOf(o.Clock).Plus(-2)
+	for _, day := range []payment.Day{last, last.Plus(-5)} {
+		o.ImportLine(payment.Line{Day: day, Amount: 5, Currency: "EUR"}, payment.Receipt{})
+	}
+	var got []book.Past
+	for _, p := range o.planOfCopy().Past {
+		got = append(got, book.Past{Kind: p.Kind, Reference: p.Reference, Through: p.Through})
+	}
+	o.Equal(got, []book.Past{{Kind: book.PastHold, Reference: "room"}, {Kind: book.PastPayout, Reference: "=rent"}, {Kind: book.PastLines, Through: last}})
+}

@@ -22,6 +22,7 @@ type survey struct {
 	live   *Live
 	ledger book.Ledger
 	names  *namer
+	pastSurvey
 
 	holds             map[store.ID]openHold
 	stopped, recalled []string // the names of accounts
@@ -40,11 +41,12 @@ func (b *Live) survey() (*survey, error) {
 			"To move the cluster, restore a backup. For the books alone, use --format csv"))
 	}
 	s.names = newNamer(Scope{Ledger: s.ledger.Name})
+	s.pastSurvey = pastSurvey{references: map[book.Past]bool{}, linesRead: map[string]uint64{}}
 	var began store.Time
 	if err := b.part(func(v *store.View) { began = v.Applied().Time }); err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(s.readHolds(), s.readAccounts(), b.part(func(v *store.View) { s.catchUp(v, began) })); err != nil {
+	if err := cmp.Or(s.readInherited(), s.untilDone(s.readLines), s.readHolds(), s.readAccounts(), b.part(func(v *store.View) { s.catchUp(v, began) })); err != nil {
 		return nil, err
 	}
 	if obstacles := s.obstacles(); len(obstacles) > 0 {
@@ -53,30 +55,35 @@ func (b *Live) survey() (*survey, error) {
 	return s, nil
 }
 
+// untilDone reads in one view after another, for as long as there is more.
+func (s *survey) untilDone(read func(*store.View) (more bool)) (err error) {
+	for more := true; more && err == nil; {
+		err = s.live.part(func(v *store.View) { more = read(v) })
+	}
+	return err
+}
+
 func (s *survey) readHolds() error {
 	var after store.Cursor
-	for more := true; more; {
-		err := s.live.part(func(v *store.View) {
-			read := 0
-			for at, h := range ledger.Holds(v, s.ledger.Name, "", after) {
-				s.see(v, h)
-				if read++; read == partRows {
-					after = slices.Clone(at)
-					break
-				}
+	return s.untilDone(func(v *store.View) (more bool) {
+		read := 0
+		for at, h := range ledger.Holds(v, s.ledger.Name, "", after) {
+			s.see(v, h)
+			if read++; read == partRows {
+				after = slices.Clone(at)
+				return true
 			}
-			more = read == partRows
-		})
-		if err != nil {
-			return err
 		}
-	}
-	return nil
+		return false
+	})
 }
 
 func (s *survey) see(v *store.View, h ledger.Hold) {
 	if h.Status != ledger.Held {
 		delete(s.holds, h.ID)
+		if past, hasReference := book.PastOf(v, &h); hasReference {
+			s.references[past] = true
+		}
 		return
 	}
 	a, _ := ledger.Get(v, h.Account)
@@ -109,6 +116,9 @@ func (s *survey) catchUp(v *store.View, began store.Time) {
 		if payment.RestoreOf(v, b.Tenant).Open() {
 			s.restored = append(s.restored, b.Name())
 		}
+	}
+	for more := true; more; {
+		more = s.readLines(v)
 	}
 	s.closedThrough = ledger.LockOf(v, s.ledger.Name).Through
 	s.live.height = ledger.Size(v)

@@ -105,6 +105,9 @@ func printImport(out io.Writer, s *ledgerimport.Summary) error {
 	if s.Statuses != (ledgerimport.Count{}) {
 		text += fmt.Sprintf("accounts that are closed, or frozen by staff: %d new, %d known\n", s.Statuses.New, s.Statuses.Known)
 	}
+	if s.Past != (ledgerimport.Count{}) {
+		text += fmt.Sprintf("guards against old payouts, holds and statements: %d new, %d known\n", s.Past.New, s.Past.Known)
+	}
 	if s.ClosedThrough != "" {
 		text += visible.Sprintf("closed through: %s\n", s.ClosedThrough)
 	}

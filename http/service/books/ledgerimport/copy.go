@@ -154,7 +154,7 @@ func (t *Transaction) original() *Transaction {
 func (o origin) copyWarnings(f form) (all []string) {
 	if !f.isWhole {
 		all = append(all, "this copy is from release 0.6 or earlier, and has no metadata, holds or closed periods: money that was on hold in the old ledger "+
-			"is available in this one. To keep them, upgrade the old cluster and copy again")
+			"is available in this one, and an old statement or a retried payout would be booked again. To prevent that, upgrade the old cluster and copy again")
 	}
 	if o.closed > 0 {
 		all = append(all, fmt.Sprintf("the file has %d closed accounts, which an import opens as frozen: close them again", o.closed))

@@ -93,3 +93,15 @@ func TestTheStatusInAnotherSystemsChartIsNotRead(t *testing.T) {
 		t.Error(p.Problems, p.Ignored)
 	}
 }
+
+func TestAFaultyRowOfACopysPastIsNamed(t *testing.T) {
+	const header = "date,transaction,reference,account,currency,debit,credit,reverses,account_status,hold,stated_through,used_by\n"
+	for rows, want := range map[string]string{
+		",,rent,,,,,,,,,refund\n":                        "used_by must be payout or hold",
+		",,,,,,,,,,,payout\n":                            "used_by must be payout or hold",
+		",,rent,ann,EUR,,,,,,,hold\n":                    "used_by must be payout or hold",
+		",,,,,,,,,,2026-01-05,\n,,,,,,,,,,2026-01-06,\n": "stated_through must stand in one row",
+	} {
+		wantNamed(t, read(t, header+rows, Options{}).Problems, want)
+	}
+}

@@ -25,15 +25,19 @@ const (
 	capturedColumn = "holdcaptured"
 	expiresColumn  = "holdexpires"
 	closedColumn   = "closedthrough"
+	statedColumn   = "statedthrough"
+	usedByColumn   = "usedby"
 )
 
-var wholeCopyColumns = []string{metadataColumn, holdColumn, creditColumn, amountColumn, capturedColumn, expiresColumn, closedColumn}
+var wholeCopyColumns = []string{metadataColumn, holdColumn, creditColumn, amountColumn, capturedColumn, expiresColumn, closedColumn, statedColumn, usedByColumn}
 
 // copied holds the cells of a copy that wait until the file has shown how its amounts and dates are written.
 type copied struct {
-	holds    []heldCells    // one for each of Plan.Holds
-	holdByID map[string]int // places in Plan.Holds
-	closed   statement.Cell
+	holds      []heldCells    // one for each of Plan.Holds
+	holdByID   map[string]int // places in Plan.Holds
+	closed     statement.Cell
+	stated     statement.Cell
+	statedLine int
 }
 
 type heldCells struct {
@@ -43,7 +47,7 @@ type heldCells struct {
 
 // isWrittenByCoffer tells the rows whose quotes can be trusted.
 func (r *reader) isWrittenByCoffer(in statement.SheetRow) bool {
-	return isExported(in) || r.isWhole && (in.Cell(holdColumn) != "" || declaresAccount(in))
+	return isExported(in) || r.isWhole && (in.Cell(holdColumn)+in.Cell(usedByColumn) != "" || declaresAccount(in))
 }
 
 // addMetadata adds the pairs of a row to those that earlier rows have given the same object.
@@ -176,6 +180,7 @@ func (r *reader) settleCopy(w ways) {
 		r.ClosedThrough, err = dayOf(r.closedLine, date)
 		_ = r.note(err)
 	}
+	r.settleStated(w)
 	r.checkClosedAccounts()
 }
 

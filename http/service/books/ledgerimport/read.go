@@ -22,6 +22,7 @@ type Plan struct {
 	Transactions  []Transaction // by date, then as in the file
 	Holds         []Hold
 	Statuses      []Status
+	Past          []Past
 	ClosedThrough ledger.Day // zero for none
 	Warnings      []string   // what a person should know of a file that can be booked
 	Renamed       []Renaming

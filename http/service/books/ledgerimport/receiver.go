@@ -33,8 +33,9 @@ type sorting struct {
 	fresh     []*Transaction
 	holds     []*Hold
 	statuses  []book.CopiedStatus
+	past      []book.Past
 	originals []book.Original // of the reversals in fresh
-	items     []int           // the places of accounts, fresh, holds and statuses in the step
+	items     []int           // the places of accounts, fresh, holds, statuses and past in the step
 	faults    []Fault
 	shared    []int // see Outcome.Shared
 }
@@ -57,7 +58,7 @@ func (d Receiver) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 	if err != nil || len(found.items) == 0 || isStoppedByFaults {
 		return Outcome{Faults: found.faults, Shared: found.shared}, err
 	}
-	step := book.Step{Ledger: name, File: s.File, Originals: found.originals, Statuses: found.statuses}
+	step := book.Step{Ledger: name, File: s.File, Originals: found.originals, Statuses: found.statuses, Past: found.past}
 	offset, err := books.OffsetAt(found.ledger.Zone, c.Time())
 	for _, a := range found.accounts {
 		opening, errOpening := d.opening(c, name, a)
@@ -81,7 +82,8 @@ func (d Receiver) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 		found.faults = append(found.faults, Fault{Item: found.items[f.Item], Reason: reasonOf(f.Refusal), Rule: f.Refusal.Code})
 	}
 	return Outcome{
-		Opened: int(done.Opened), Booked: int(done.Booked), Placed: int(done.Placed), Restricted: int(done.Restricted), Faults: found.faults, Shared: found.shared,
+		Opened: int(done.Opened), Booked: int(done.Booked), Placed: int(done.Placed), Restricted: int(done.Restricted), Inherited: int(done.Inherited),
+		Faults: found.faults, Shared: found.shared,
 	}, err
 }
 
@@ -138,6 +140,13 @@ func (f *sorting) sort(s *Step) {
 		wanted := book.CopiedStatus{Name: status.Account, Flags: ledger.Flags(status.Flags)}
 		if has, _ := ledger.Named(f.view, f.ledger.Name, status.Account); isNew(first+len(s.Holds)+i, wanted.IsSetOn(&has), Fault{}) {
 			f.statuses = append(f.statuses, wanted)
+		}
+	}
+	first += len(s.Holds) + len(s.Statuses)
+	for i, past := range s.Past {
+		wanted := book.Past{Kind: past.Kind, Reference: past.Reference, Through: past.Through}
+		if isNew(first+i, wanted.IsKnownIn(f.view, f.ledger.Name), Fault{}) {
+			f.past = append(f.past, wanted)
 		}
 	}
 }

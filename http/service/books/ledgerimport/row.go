@@ -33,6 +33,14 @@ func (r *reader) row(in statement.SheetRow) error {
 		r.origin.accountRows++
 		return r.closing(in)
 	}
+	if r.isWhole && cell(usedByColumn) != "" {
+		r.origin.accountRows++
+		return r.usedReference(in)
+	}
+	if r.isWhole && cell(statedColumn) != "" {
+		r.origin.accountRows++
+		return r.lastStated(in)
+	}
 	before := len(r.Accounts)
 	at, err := r.accountOf(line, cell)
 	if err == nil && r.isCopy {

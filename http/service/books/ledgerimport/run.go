@@ -26,6 +26,7 @@ type Summary struct {
 	Transactions  Count      `json:"transactions"`
 	Holds         Count      `json:"holds,omitzero"`
 	Statuses      Count      `json:"statuses,omitzero"` // accounts that are closed, or frozen by staff
+	Past          Count      `json:"past,omitzero"`     // used references, and the last day of statement lines
 	Closings      Count      `json:"closings,omitzero"`
 	ClosedThrough string     `json:"closedThrough,omitempty"`
 	Ignored       []string   `json:"ignoredColumns,omitempty"`
@@ -39,7 +40,7 @@ type Summary struct {
 
 // Added is how many items are new.
 func (s *Summary) Added() int {
-	return s.Accounts.New + s.Transactions.New + s.Holds.New + s.Statuses.New + s.Closings.New
+	return s.Accounts.New + s.Transactions.New + s.Holds.New + s.Statuses.New + s.Past.New + s.Closings.New
 }
 
 // count adds a step that the node has taken, and returns the number of its items. Accounts that a step only brings do not count.
@@ -52,6 +53,8 @@ func (s *Summary) count(step *Step, out *Outcome) (items int) {
 		count, added, items = &s.Holds, out.Placed, len(step.Holds)
 	case len(step.Statuses) > 0:
 		count, added, items = &s.Statuses, out.Restricted, len(step.Statuses)
+	case len(step.Past) > 0:
+		count, added, items = &s.Past, out.Inherited, len(step.Past)
 	case step.CloseThrough != 0:
 		count, added, items = &s.Closings, out.Closings, 1
 		s.ClosedThrough = step.CloseThrough.String()
@@ -97,7 +100,7 @@ func (p *Plan) Run(n Node, dryRun bool, progress func(phase string, done, all ui
 // pass sends all steps. A dry run opens no account, so each of its steps brings those that it needs.
 func (p *Plan) pass(n Node, dryRun bool, progress func(done, all uint64)) (sum Summary, err error) {
 	fit, done := map[string]*Account{}, 0
-	all := len(p.Accounts) + len(p.Holds) + len(p.Transactions) + len(p.Statuses) + min(int(p.ClosedThrough), 1)
+	all := len(p.Accounts) + len(p.Holds) + len(p.Transactions) + len(p.Statuses) + len(p.Past) + min(int(p.ClosedThrough), 1)
 	for whole := range p.steps() {
 		step, opensAccounts := whole, len(whole.Accounts) > 0
 		if dryRun && !opensAccounts {
@@ -140,6 +143,8 @@ func (p *Plan) problemOf(step *Step, f Fault) Problem {
 		problem.Line = step.Holds[item].line
 	case len(step.Statuses) > 0:
 		problem.Line = step.Statuses[item].line
+	case len(step.Past) > 0:
+		problem.Line = step.Past[item].line
 	}
 	return problem
 }
@@ -172,12 +177,15 @@ func (p *Plan) advise(reason string) string {
 	return reason + ": a booked transaction never changes, so import a correction as a transaction with a new number and reference"
 }
 
-// steps iterates over the parts of the plan. The holds come before the transactions, so that an interrupted import leaves no
-// held money available. What would refuse the transactions comes after them.
+// steps iterates over the parts of the plan. The past and the holds come before the transactions, so that an interrupted import
+// leaves no money available that is held or could be paid again. What would refuse the transactions comes after them.
 func (p *Plan) steps() iter.Seq[Step] {
 	var all []Step
 	for some := range parts(p.Accounts, (*Account).size) {
 		all = append(all, Step{File: p.File, Accounts: some})
+	}
+	for some := range parts(p.Past, (*Past).size) {
+		all = append(all, Step{File: p.File, Past: some})
 	}
 	for some := range parts(p.Holds, (*Hold).size) {
 		all = append(all, Step{File: p.File, Holds: some})

@@ -121,6 +121,7 @@ type Step struct {
 	Transactions []Transaction `json:"transactions,omitempty" validate:"max=200"`
 	Holds        []Hold        `json:"holds,omitempty" validate:"max=200"`
 	Statuses     []Status      `json:"statuses,omitempty" validate:"max=200"`
+	Past         []Past        `json:"past,omitempty" validate:"max=200"`
 	CloseThrough ledger.Day    `json:"closeThrough,omitempty" validate:"min=0" doc:"Since 1970. A step with it has nothing else"`
 }
 
@@ -175,6 +176,7 @@ type Outcome struct {
 	Booked     int     `json:"booked"`
 	Placed     int     `json:"placed,omitzero"`
 	Restricted int     `json:"restricted,omitzero" doc:"Accounts that have got their status"`
+	Inherited  int     `json:"inherited,omitzero" doc:"Items of past"`
 	Closings   int     `json:"closings,omitzero"`
 	Faults     []Fault `json:"faults,omitempty"`
 	// Shared are the items that have a new name under which the ledger already has an account with transactions, and
