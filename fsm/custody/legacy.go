@@ -1,7 +1,6 @@
 package custody
 
 import (
-	"coffer/fsm/product/virtuoz/asset"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -40,7 +39,7 @@ func legacyCountsOneEpoch(r store.Reader) bool { return store.VersionOf(r) < 7 }
 
 // legacyConfirmations returns what a count of today was while legacyCountsOneEpoch.
 func legacyConfirmations[N int64 | uint64](today N) N {
-	if today == asset.EthereumFinality {
+	if today == ethereumFinality {
 		return 32
 	}
 	return today

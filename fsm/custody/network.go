@@ -101,3 +101,21 @@ func networkOf(name, currency string) (asset.Network, error) {
 	}
 	return n, nil
 }
+
+// ethereumFinality is the count of blocks that covers finality on Ethereum, for the signer and for hot wallets alike.
+const ethereumFinality = asset.EthereumFinality
+
+// NetworkAt returns the network of a name, with the number of confirmations that is in force.
+func NetworkAt(r store.Reader, name string) (asset.Network, bool) {
+	n, known := asset.FindNetwork(name)
+	if legacyCountsOneEpoch(r) {
+		n.Confirmations = legacyConfirmations(n.Confirmations)
+	}
+	return n, known
+}
+
+// FinalAt is the number of confirmations at which the withdrawal is paid. It never changes, so that a paid one stays paid.
+func (w *Withdrawal) FinalAt() int64 {
+	n, _ := asset.FindNetwork(w.Terms.Network)
+	return cmp.Or(w.Finality, legacyConfirmations(n.Confirmations))
+}

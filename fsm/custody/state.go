@@ -2,11 +2,7 @@
 // same for every signer; rows and commands are those of the external one, which has the keys.
 package custody
 
-import (
-	"slices"
-
-	"coffer/fsm/product/virtuoz/asset"
-)
+import "slices"
 
 // State says what is certain of a withdrawal.
 type State string
@@ -56,7 +52,7 @@ func Confirmations(chainID uint64) uint64 {
 	case 56, 97: // BNB Smart Chain
 		return bscSafeTurns * bscTurnBlocks
 	case 1, 11155111, 560048: // Ethereum, and its test networks Sepolia and Hoodi
-		return asset.EthereumFinality
+		return ethereumFinality
 	case 137: // Polygon
 		return 128
 	case 1337, 31337: // development chains make no blocks while idle
