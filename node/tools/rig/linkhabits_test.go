@@ -55,7 +55,7 @@ func (s *shop) takeUpload(b blow) {
 func (s *shop) uploadDirectly(b blow, point string) {
 	s.round += ", and " + b.name + ", " + point
 	s.setLink("--upload", "direct")
-	defer s.setLink()
+	defer s.setLink("--replace")
 	if s.sshd != nil {
 		s.sshd.Forbid("rename", "posix-rename")
 		defer s.sshd.Forbid()

@@ -162,14 +162,13 @@ func Flags(c *link.Config) string {
 	return strings.Join(flags, " ")
 }
 
-// DroppedFlags returns the flags that before has, and that after has only at their defaults. It leaves out --trust, without
-// which every file is held, and --host-key, which SFTP demands anyway.
+// DroppedFlags returns the flags that before has, and that after has only at their defaults. It leaves out --host-key,
+// which SFTP demands anyway.
 func DroppedFlags(before, after *link.Config) (dropped []string) {
 	had, has := flagsOf(before), flagsOf(after)
 	defaultsBefore, defaultsAfter := defaultFlags(before.Format), defaultFlags(after.Format)
 	for i, flag := range had {
-		isHarmless := flag.name == "trust" || flag.name == "host-key"
-		if !isHarmless && flag != has[i] && flag != defaultsBefore[i] && has[i] == defaultsAfter[i] {
+		if flag.name != "host-key" && flag != has[i] && flag != defaultsBefore[i] && has[i] == defaultsAfter[i] {
 			dropped = append(dropped, "--"+flag.name)
 		}
 	}

@@ -25,7 +25,7 @@ func TestDroppedFlagsAreThoseThatReturnToTheirDefaults(t *testing.T) {
 		dropped       []string
 	}{
 		"all are repeated":       {configOf(full), configOf(full), nil},
-		"all are left out":       {configOf(full), configOf(banklink.Values{}), []string{"--cutoff", "--zone", "--fetch-only"}},
+		"all are left out":       {configOf(full), configOf(banklink.Values{}), []string{"--trust", "--cutoff", "--zone", "--fetch-only"}},
 		"the bank's key is gone": {encrypted, configOf(banklink.Values{}), []string{"--pgp"}},
 		"values are added":       {configOf(banklink.Values{}), configOf(full), nil},
 		"a value changes":        {configOf(banklink.Values{Cutoff: "09:00"}), configOf(banklink.Values{Cutoff: "10:00"}), nil},
