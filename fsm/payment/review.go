@@ -153,16 +153,16 @@ func (p *Payment) ownerWaits(r store.Reader) bool {
 	if p.OfLedger() {
 		return p.accountWaits(r)
 	}
-	if p.partnerIsSuspended(r) {
+	if p.PartnerIsSuspended(r) {
 		return true
 	}
 	owner, _ := identity.Get(r, p.Tenant, p.Owner)
 	return wallet.Stopped(r, p.Wallet) || owner.Status == identity.UserPending && !legacyPaysPendingOwners(r)
 }
 
-// partnerIsSuspended reports whether the payout waits because staff have suspended the partner or app that ordered it. They
+// PartnerIsSuspended reports whether the payout waits because staff have suspended the partner or app that ordered it. They
 // do that when its key is stolen, so what that key has ordered must not leave.
-func (p *Payment) partnerIsSuspended(r store.Reader) bool {
+func (p *Payment) PartnerIsSuspended(r store.Reader) bool {
 	if p.holder() == p.Tenant || legacyPaysForSuspendedPartners(r) {
 		return false
 	}

@@ -39,7 +39,7 @@ var payoutCodes = api.Codes{
 	payment.ErrUnbindable.Code:      {Message: "The bank account was not added or changed:"},
 	errNoBatch.Code:                 {Message: "This ledger has no payout batch with this number. Check the number and --ledger."},
 	errFile.Code:                    {Status: http.StatusUnprocessableEntity, Message: "Nothing was imported from the file:"},
-	payment.ErrNothingApproved.Code: {Message: "No approved payout is ready for export. To see those that are pending approval, run coffer payment waiting. Payouts are also held back by screening, a suspended user or a blocked account. For another ledger, add --ledger NAME; to write an earlier batch again, add --batch N."},
+	payment.ErrNothingApproved.Code: {Message: "No approved payout is ready for export. To see those that are pending approval, run coffer payment waiting. Payouts are also held back by screening, a suspended user, partner or app, or a blocked account. For another ledger, add --ledger NAME; to write an earlier batch again, add --batch N."},
 	payment.ErrNoPayout.Code:        {Message: "Nothing was imported from the file, because it names a payout that this ledger has not sent to the bank. Check the file and --ledger."},
 	payment.ErrWalletClosed.Code:    {Message: "Nothing was imported from the file, because it reports a returned payout whose refund would go to a closed wallet."},
 	ledger.ErrUnfounded.Code:        {Status: http.StatusServiceUnavailable, Message: "The cluster is not initialized yet. Try again when its first start has finished."},

@@ -97,7 +97,7 @@ func fillUnclaimed(v *console.Visit, m *unclaimed.Money, c *console.Card, offer 
 		c.Facts = append(c.Facts, console.F("On hold", console.Sum(m.Amount-m.Free, m.Currency)))
 	}
 	for _, p := range m.Stalled[:min(len(m.Stalled), console.PageRows)] {
-		c.Unusual = append(c.Unusual, console.Text("The owner’s payout %v of %v is still pending. Reject that payout to release the money that it holds", console.Mono(p.ID), console.Sum(p.Amount, p.Currency)))
+		c.Unusual = append(c.Unusual, console.Text("The owner’s payout %v of %v is still pending. Reject that payout, or enter it as returned, to release the money that it holds", console.Mono(p.ID), console.Sum(p.Amount, p.Currency)))
 	}
 	if len(m.Stalled) > console.PageRows {
 		more := console.Count(len(m.Stalled)-console.PageRows, "more payout of the owner is pending", "more payouts of the owner are pending")

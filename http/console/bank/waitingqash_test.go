@@ -61,4 +61,7 @@ func TestTwoOperatorsOfQashWorkOffTheirQueues(t *testing.T) {
 		{"accountNumber":"00123456789","accountType":"H","bankNumber":"007","ownerName":"Eva","ownerDocumentType":"CC","ownerDocumentNumber":"1020304050"}}`)
 	ana.Get(consoletest.WaitingPath).Follows("Payout 4c2b").Reads("Savings account 00123456789", "Ordered for").Presses("Enter 12,500.00 COP", "bankReference", "WIRE-2").Lacks("Payout 4c2b")
 	ben.Get(consoletest.WaitingPath).Reads("Payout settled", "Balance now 30,000.00 COP").Presses("Reject entry").Reads("Rejected the entry", "Payout 4c2b")
+
+	ana.Get("/console/partners/" + partner).Presses("Suspend the partner")
+	ana.Get(consoletest.WaitingPath).Follows("Payout 4c2b").Reads("held back, because its partner is suspended", "Enter as payout returned").Lacks("Enter as payout settled")
 }

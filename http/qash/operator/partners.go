@@ -16,7 +16,7 @@ func (a *area) partnerRoutes() []api.Route {
 		api.Get("/partners", a.partners, api.Spec{Summary: "List partners, oldest first", Auth: wire.Operator}),
 		api.Put("/partners/{partnerId}/status", a.setPartnerStatus, api.Spec{
 			Summary: "Suspend or reinstate a partner", Auth: wire.Operator, NotFound: identity.ErrNoPartner,
-			Description: "No key of a suspended partner holds. Payouts on their way are finished.", Unknown: api.IgnoreUnknown,
+			Description: "No key of a suspended partner holds. Its payouts that are not at the bank yet wait until it is reinstated.", Unknown: api.IgnoreUnknown,
 		}),
 	}
 }

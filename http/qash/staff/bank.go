@@ -62,7 +62,19 @@ func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
 	id := console.Field{Name: "bankReference", Label: "Bank’s id", Hint: "The transaction’s id on the bank statement. Each id can be booked only once."}
 	c.Acts = []console.Ask{enterFact(payment.PayoutSettled, sum, facts, id), enterFact(payment.PayoutReturned, sum, facts, id)}
 	c.Note = "If you pay this payout by hand, enter it as settled before the next payout file is exported. Otherwise it is paid twice."
+	if p.Undispatched() && p.Waits(v.View) && !v.IsScreened(&p) {
+		c.Unusual = append(c.Unusual, console.Text("The payout is held back, because %v. Do not pay it by hand", whyHeldBack(v, &p)))
+		c.Acts = c.Acts[1:]
+		c.Note = "It leaves with the next payout file once that has ended. To cancel it, enter it as returned."
+	}
 	v.CheckScreening(c, &p, enterFact(payment.PayoutReturned, sum, facts, id))
+}
+
+func whyHeldBack(v *console.Visit, p *payment.Payment) string {
+	if p.PartnerIsSuspended(v.View) {
+		return "its partner is suspended"
+	}
+	return "its user is suspended, banned or no longer verified"
 }
 
 // offerForLine puts the entries that may explain a line before the ways to clear it.
