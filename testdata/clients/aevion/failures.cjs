@@ -98,11 +98,13 @@ test("request joins the query of its path, its input and its options", async () 
     queries.push(new URL(url).search);
     return fetch(url, init);
   };
-  const [client] = meeting(note, note);
+  const [client] = meeting(note, note, note);
   const { id, balanceKzt } = await wallet();
   await client.request("GET", "/api/qpaynet/transactions?limit=1", { since: new Date(0), cursor: undefined }, { query: { type: "deposit", offset: null } });
-  await client.request("POST", "/api/qpaynet/deposit", { walletId: id, amountKzt: 700 }, { query: { a: "b&c", d: true }, dryRun: true });
-  assert.deepEqual(queries, ["?limit=1&type=deposit&since=1970-01-01T00%3A00%3A00.000Z", "?dryRun=true&a=b%26c&d=1"]);
+  const deposit = (query) => client.request("POST", "/api/qpaynet/deposit", { walletId: id, amountKzt: 700 }, { query, dryRun: true });
+  await assert.rejects(deposit({ a: "b&c", d: true }), { code: "unknown_field" });
+  await deposit({});
+  assert.deepEqual(queries, ["?limit=1&type=deposit&since=1970-01-01T00%3A00%3A00.000Z", "?dryRun=true&a=b%26c&d=1", "?dryRun=true"]);
   assert.equal((await wallet()).balanceKzt, balanceKzt);
 });
 
