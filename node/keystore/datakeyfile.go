@@ -26,10 +26,9 @@ type KeyFile struct {
 // fileKey is one key of a KeyFile.
 type fileKey struct {
 	fingerprint string
-	// text is the key as the file has it, unless wrapWith is set. Then it is the key in clear, which Write has the key service
-	// encrypt with its key of that name.
-	text     Secret
-	wrapWith string
+	plain       Secret
+	wrapWith    string // the name of the key service's key; empty for a key in clear
+	text        Secret // as the file has it; empty if Write has to make it
 }
 
 // ReadKeyFile reads a file of data keys. The variables name the key service, which it asks for wrapped keys.
@@ -50,9 +49,9 @@ func ReadKeyFile(lookup func(string) (string, bool), path string) (*KeyFile, err
 			if err != nil {
 				return nil, fmt.Errorf("%s: %w", path, err)
 			}
-			k := fileKey{fingerprint: fingerprint, text: Secret(written)}
-			if key != plain { // Several keys were wrapped together, and are wrapped one by one from now on.
-				k = fileKey{fingerprint, Secret(strings.TrimSpace(key)), wrappingKeyOf(written)}
+			k := fileKey{fingerprint: fingerprint, plain: Secret(strings.TrimSpace(key)), wrapWith: wrappingKeyOf(written)}
+			if key == plain { // Otherwise several keys were wrapped together, and are wrapped one by one from now on.
+				k.text = Secret(written)
 			}
 			f.keys = append(f.keys, k)
 		}
@@ -93,20 +92,27 @@ func (f *KeyFile) Add() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	wrapWith := f.keys[0].wrapWith
-	if wrapWith == "" {
-		wrapWith = wrappingKeyOf(string(f.keys[0].text))
-	}
-	f.keys = slices.Insert(f.keys, 0, fileKey{fingerprint, Secret(key), wrapWith})
+	f.insert(0, fingerprint, Secret(key))
 	return fingerprint, nil
 }
 
-// Merge puts the keys of another file first, and keeps those that only this file has.
+// insert adds a key in the form of the file's first one, which is wrapped or in clear.
+func (f *KeyFile) insert(position int, fingerprint string, plain Secret) {
+	f.keys = slices.Insert(f.keys, position, fileKey{fingerprint: fingerprint, plain: plain, wrapWith: f.keys[0].wrapWith})
+}
+
+// Merge adds the keys that only another file has, in this file's form. Each follows the key that it follows there, or else
+// comes first. The keys of this file keep their text and their order, which tells a pending key from a retired one.
 func (f *KeyFile) Merge(other *KeyFile) {
+	next := 0
 	for _, k := range other.keys {
-		f.Remove(k.fingerprint)
+		position := slices.Index(f.Fingerprints(), k.fingerprint)
+		if position < 0 {
+			position = next
+			f.insert(position, k.fingerprint, k.plain)
+		}
+		next = position + 1
 	}
-	f.keys = slices.Concat(other.keys, f.keys)
 }
 
 // Remove takes out the key of a fingerprint.
@@ -135,8 +141,11 @@ func (f *KeyFile) Write(ctx context.Context) error {
 }
 
 func (f *KeyFile) written(ctx context.Context, k fileKey) (string, error) {
-	if k.wrapWith == "" {
+	if k.text != "" {
 		return string(k.text), nil
+	}
+	if k.wrapWith == "" {
+		return string(k.plain), nil
 	}
 	service, err := KeyService(f.lookup)
 	if err != nil {
@@ -144,7 +153,7 @@ func (f *KeyFile) written(ctx context.Context, k fileKey) (string, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, transit.CallTimeout)
 	defer cancel()
-	return service.Wrap(ctx, k.wrapWith, []byte(k.text))
+	return service.Wrap(ctx, k.wrapWith, []byte(k.plain))
 }
 
 // replaceAlike gives the new file its owner before its name, so that no crash leaves a node with a file that it may not read.

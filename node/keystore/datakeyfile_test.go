@@ -89,3 +89,38 @@ func TestAWrappedKeyFileNeverGetsAKeyInClear(t *testing.T) {
 		}
 	}
 }
+
+func TestARecoveryFolderKeepsItsFormWhenItGetsAKey(t *testing.T) {
+	lookup := keyService(t)
+	wrap := func(name, text string) string {
+		return must(must(KeyService(lookup)).Wrap(t.Context(), name, []byte(text)))
+	}
+	plain := newKey + "," + oldKey
+	wrapped := func(name string) string { return wrap(name, newKey) + "," + wrap(name, oldKey) }
+	for name, c := range map[string]struct{ node, folder, want string }{
+		"only the node is wrapped":   {wrapped("node"), oldKey, plain},
+		"its keys together":          {wrap("node", plain), oldKey, plain},
+		"only the folder is wrapped": {plain, wrap("folder", oldKey), wrapped("folder")},
+		"both are wrapped":           {wrapped("node"), wrap("folder", oldKey), wrapped("folder")},
+	} {
+		folder := keyFileWith(t, lookup, c.folder)
+		folder.Merge(keyFileWith(t, lookup, c.node))
+		if got, _ := written(t, folder); got != c.want+"\n" {
+			t.Errorf("%s: the folder has %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestAPendingKeyStaysFirstInARecoveryFolder(t *testing.T) {
+	const pending, inUse, retired = "a-pending-data-key-of-32-characters-or-so", newKey, oldKey
+	for name, c := range map[string]struct{ node, want string }{
+		"no key is new":        {inUse, pending + "," + inUse},
+		"a retired key is new": {inUse + "," + retired, pending + "," + inUse + "," + retired},
+	} {
+		folder := keyFileWith(t, noVariables, pending+","+inUse)
+		folder.Merge(keyFileWith(t, noVariables, c.node))
+		if got, _ := written(t, folder); got != c.want+"\n" {
+			t.Errorf("%s: the folder has %q, want %q", name, got, c.want)
+		}
+	}
+}
