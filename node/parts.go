@@ -188,6 +188,8 @@ func (n *Node) wireBackups() {
 		Alert:        n.alert,
 		Logger:       n.logger,
 		Clock:        n.config.Clock,
+
+		IsEpochRecorded: n.isEpochRecorded,
 	}
 }
 

@@ -45,9 +45,23 @@ func (m *Maker) pruneCopies(p archivePlan) error {
 	if err != nil {
 		return err
 	}
-	backups := sync.OnceValues(m.backupsInDir)
+	seal, err := m.scheduledSeal()
+	if err != nil || seal.Name() != p.seal.Name() { // To a plan from before a rotation, the new copies look outdated.
+		return err
+	}
+	labels, backups := sync.OnceValues(m.labelsInDir), sync.OnceValues(m.backupsInDir)
 	for _, c := range outdated {
-		// Whoever opens a backup under an earlier data key has the current one too, but may lack the key of a recipient.
+		// Whoever has the key of an earlier backup may lack the current one, as an old recovery folder does.
+		if !c.isErased && c.Seal != p.seal.Name() {
+			all, err := labels()
+			if err != nil {
+				return err
+			}
+			if slices.ContainsFunc(all, c.sharesKeyWith) {
+				continue
+			}
+		}
+		// Whoever opens a backup that is not for a recipient may lack the recipient's key.
 		if c.isErased || len(p.seal.Recipients) > 0 {
 			all, err := backups()
 			if err != nil {
@@ -109,18 +123,25 @@ type backupFile struct {
 	archives []offline.ArchiveFile
 }
 
-func (m *Maker) backupsInDir() ([]backupFile, error) {
+func (m *Maker) filesInDir() (files []fs.FileInfo, err error) {
 	entries, err := os.ReadDir(m.Plan.Dir)
+	for _, entry := range entries {
+		info, err := entry.Info()
+		if err == nil && info.Mode().IsRegular() {
+			files = append(files, info)
+		}
+	}
+	return files, err
+}
+
+func (m *Maker) backupsInDir() ([]backupFile, error) {
+	files, err := m.filesInDir()
 	if err != nil {
 		return nil, err
 	}
 	var all []backupFile
-	for _, entry := range entries {
-		info, err := entry.Info()
-		if err != nil || !info.Mode().IsRegular() {
-			continue
-		}
-		report, err := offline.InspectBackup(filepath.Join(m.Plan.Dir, entry.Name()), envelope.Keys{Data: m.DataKeys})
+	for _, info := range files {
+		report, err := offline.InspectBackup(filepath.Join(m.Plan.Dir, info.Name()), envelope.Keys{Data: m.DataKeys})
 		_, isUnreadable := errors.AsType[*fs.PathError](err)
 		if err == nil || report.Encrypted || isUnreadable || info.Size() == 0 {
 			all = append(all, backupFile{finished: info.ModTime(), isOpaque: err != nil, archives: report.Archives})
@@ -136,6 +157,32 @@ func (c outdatedCopy) isNeededBy(b backupFile) bool {
 	if !c.isErased {
 		return false // That backup is for a recipient, who has the successor.
 	}
+	return c.wasCurrentFor(b.finished)
+}
+
+// wasCurrentFor reports whether a backup that was finished at some time may have been begun before the copy had its successor.
+func (c outdatedCopy) wasCurrentFor(finished time.Time) bool {
 	replaced, err := os.Stat(c.successor.Path)
-	return err != nil || b.finished.Before(replaced.ModTime().Add(longestBackup))
+	return err != nil || finished.Before(replaced.ModTime().Add(longestBackup))
+}
+
+// labelledFile is what the first bytes of a file in the backup directory tell. They need no key, and are cheap to read each minute.
+type labelledFile struct {
+	finished     time.Time
+	dataKey      string
+	isUnreadable bool // such as a backup that belongs to root
+}
+
+func (m *Maker) labelsInDir() (all []labelledFile, err error) {
+	files, err := m.filesInDir()
+	for _, info := range files {
+		label, err := envelope.ReadLabel(filepath.Join(m.Plan.Dir, info.Name()))
+		all = append(all, labelledFile{finished: info.ModTime(), dataKey: label.DataKey, isUnreadable: err != nil})
+	}
+	return all, err
+}
+
+// sharesKeyWith reports whether a file is, or may be, a backup under the data key of the copy.
+func (c outdatedCopy) sharesKeyWith(f labelledFile) bool {
+	return f.dataKey == c.Seal || f.isUnreadable && c.Seal != envelope.Unencrypted && c.wasCurrentFor(f.finished)
 }

@@ -27,6 +27,8 @@ import (
 	"coffer/store"
 )
 
+const newDataKey, oldDataKey = "the-new-data-key-of-these-tests-0123456789", "the-old-data-key-of-these-tests-0123456789"
+
 // site is a production node with a backup directory and two data keys, of which the older one is current.
 type site struct {
 	*bank.Bank
@@ -41,7 +43,7 @@ func newSite(t *testing.T, version uint32, recipients ...string) *site {
 	t.Parallel()
 	o := fsmtest.Options{Version: version, ArchiveDir: t.TempDir()}
 	s := &site{Bank: bank.New(t, o), now: time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)}
-	keys, err := secret.NewDataKeys("the-new-data-key-of-these-tests-0123456789,the-old-data-key-of-these-tests-0123456789")
+	keys, err := secret.NewDataKeys(newDataKey + "," + oldDataKey)
 	s.Equal(err, nil)
 	s.newKey, s.oldKey = keys.Fingerprints()[0], keys.Fingerprints()[1]
 	s.useKey(s.oldKey)
@@ -245,7 +247,7 @@ func TestAFileThatCannotBeCopiedIsReportedOnce(t *testing.T) {
 	s.Equal([]int{len(s.host.alerts), s.host.kept}, []int{1, 1})
 }
 
-func TestANewDataKeyReplacesTheCopies(t *testing.T) {
+func TestCopiesUnderARetiredKeyLastAsLongAsItsBackups(t *testing.T) {
 	s := newSite(t, 0)
 	s.closeBooks()
 	s.Equal(s.archive(), nil)
@@ -254,8 +256,43 @@ func TestANewDataKeyReplacesTheCopies(t *testing.T) {
 	s.useKey(s.newKey)
 	s.Equal(s.host.CheckArchive() != nil, true)
 	s.pass(time.Second)
+	s.Equal(len(s.copies()), 4)
+	s.Equal(s.host.CheckArchive(), nil) // They are no reason to keep the retired key.
+	onlyOld, err := secret.NewDataKeys(oldDataKey)
+	s.Equal(err, nil)
+	s.expectWhole(before, envelope.Keys{Data: onlyOld})
+
+	s.host.DataKeys, err = secret.NewDataKeys(newDataKey) // The recovery folder may still have the key that the node has lost.
+	s.Equal(err, nil)
+	s.pass(copiesRetry)
+	s.expectWhole(before, envelope.Keys{Data: onlyOld})
+
+	s.pass(24 * time.Hour) // That backup expires.
 	s.Equal(s.sealsOfCopies(), []string{s.newKey, s.newKey})
-	s.expectWhole(before, s.dataKeys())
+	s.expectWhole(s.newest(), s.dataKeys())
+}
+
+func TestAPlanFromBeforeARotationDeletesNoCopy(t *testing.T) {
+	s := newSite(t, 0)
+	s.closeBooks()
+	s.Equal(s.archive(), nil)
+	stale, err := s.host.planArchive()
+	s.Equal(err, nil)
+	s.useKey(s.newKey)
+	s.Equal(s.host.CopyArchive(s.Context()), nil) // as another node does in a shared directory
+	s.Equal(s.host.pruneCopies(stale), nil)
+	s.Equal(len(s.copies()), 4)
+}
+
+func TestNoBackupIsScheduledBeforeTheEpochOfARestoreIsRecorded(t *testing.T) {
+	s := newSite(t, 6)
+	isRecorded := false
+	s.host.IsEpochRecorded = func() bool { return isRecorded }
+	s.pass(0)
+	s.Equal([]int{s.host.made, len(s.host.alerts)}, []int{0, 0})
+	isRecorded = true
+	s.pass(time.Second)
+	s.Equal(s.host.made, 1)
 }
 
 func TestACopyWithErasedContentLastsAsLongAsTheBackupsThatNeedIt(t *testing.T) {
@@ -287,6 +324,10 @@ func TestABackupThatTheNodeCannotReadKeepsTheCopiesOfItsTime(t *testing.T) {
 	for later, want := range map[time.Duration]bool{-time.Hour: true, time.Hour: true, longestBackup: false} {
 		if got := c.isNeededBy(backupFile{finished: replaced.Add(later), isOpaque: true}); got != want {
 			t.Errorf("a backup that was finished %v later keeps the copy: %t", later, got)
+		}
+		retired := outdatedCopy{Copy: archivecopy.Copy{Seal: "retired"}, successor: c.successor}
+		if got := retired.sharesKeyWith(labelledFile{finished: replaced.Add(later), isUnreadable: true}); got != want {
+			t.Errorf("a backup that was finished %v later keeps the copy under a retired key: %t", later, got)
 		}
 	}
 }

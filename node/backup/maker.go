@@ -66,6 +66,8 @@ type Maker struct {
 	CatchUp func(context.Context) error
 	// IsBroken reports whether the node has found its own state to be wrong.
 	IsBroken func() bool
+	// IsEpochRecorded is false after a restore or a recovery, until the state is upgraded and has its precautions.
+	IsEpochRecorded func() bool
 	// Fatal ends the node when its state is damaged.
 	Fatal   func(error)
 	Observe Observe

@@ -55,9 +55,10 @@ func hostOn(t *testing.T, b *bank.Bank, plan Plan) *host {
 			DB: b.DB(), Schema: schema, Dir: t.TempDir(), Newest: fsm.NewestVersion, Logger: logger,
 			Source: snapshot.Source{ClusterID: "c", Program: "test", Sums: offline.Sums},
 		}),
-		CatchUp:  func(context.Context) error { return nil },
-		IsBroken: func() bool { return false },
-		Fatal:    func(err error) { t.Error(err) },
+		CatchUp:         func(context.Context) error { return nil },
+		IsBroken:        func() bool { return false },
+		IsEpochRecorded: func() bool { return true },
+		Fatal:           func(err error) { t.Error(err) },
 		Observe: Observe{
 			Copied:  func() {},
 			Made:    func(time.Time, int64) { h.made++ },

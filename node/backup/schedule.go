@@ -110,11 +110,12 @@ func (s *backupSchedule) step(ctx context.Context, now time.Time) {
 }
 
 // current tells that the node has the cluster's state. Copies of a stale one would
-// push good backups out and silence the alert about their age.
+// push good backups out and silence the alert about their age. A restored state counts once its epoch
+// is recorded: before that it may be of a version whose backups are not encrypted.
 func (s *backupSchedule) current(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, catchUpTimeout)
 	defer cancel()
-	if s.maker.IsBroken() || s.maker.CatchUp(ctx) != nil {
+	if s.maker.IsBroken() || s.maker.CatchUp(ctx) != nil || !s.maker.IsEpochRecorded() {
 		return false
 	}
 	v := s.maker.DB.Latest()
