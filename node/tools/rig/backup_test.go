@@ -15,6 +15,31 @@ import (
 	"coffer/node/offline"
 )
 
+// foundForProduction starts three voters that run coffer serve, and so encrypt their backups under the data key.
+func foundForProduction(t *testing.T, _ uint64) *Cluster {
+	c := newCluster(t)
+	c.production = true
+	c.setEnv("AUTH_JWT_SECRET=token-key-of-the-cluster-that-is-backed-up", "VEILNETX_SALT=chain-salt-of-the-cluster-that-is-backed-up",
+		"COFFER_DATA_KEY=data-key-of-the-cluster-that-is-backed-up", "COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1", "COFFER_PUBLIC_CHAIN=1")
+	first := c.add(0, shortProbation)
+	mustRun(t, "init", "--data-dir", first.Dir)
+	first.Start()
+	first.ID = statusOf(t, first).NodeID
+	for range 2 {
+		c.Join(shortProbation...).Start()
+	}
+	c.Promote(c.Nodes[1].ID, c.Nodes[2].ID)
+	return c
+}
+
+// withDataKey gives a command the data key of a cluster in production. A developer's backups need none.
+func (c *Cluster) withDataKey(arguments ...string) []string {
+	if !c.production {
+		return arguments
+	}
+	return append(arguments, "--config", dataKeyConfig(c.t, c.env))
+}
+
 // backUp takes a backup of every node under load, verifies it without a
 // node, restores it into a new cluster, and finds there what the books say.
 func backUp(t *testing.T, c *Cluster, l *Load, _ *rand.Rand, count int) {
@@ -31,14 +56,14 @@ func backUp(t *testing.T, c *Cluster, l *Load, _ *rand.Rand, count int) {
 			if i == 0 && l.Acked() == before && round > 0 {
 				t.Errorf("seed %d: nothing was written while the backup was taken", l.Seed)
 			}
-			verified := reportOf(t, mustRun(t, "backup", "verify", path))
-			if !verified.Verified || verified.Entries < l.height {
+			verified := reportOf(t, mustRun(t, c.withDataKey("backup", "verify", path)...))
+			if !verified.Verified || (verified.DataKey != "") != c.production || verified.Entries < l.height {
 				t.Errorf("seed %d: %s: %+v", l.Seed, n.ID, verified)
 			}
 			if i == round%len(c.Nodes) {
 				c.restored(l, path, verified)
 			}
-			checkDamage(t, path)
+			c.checkDamage(t, path)
 			if err := os.Remove(path); err != nil {
 				t.Fatal(err)
 			}
@@ -104,7 +129,11 @@ func (c *Cluster) restored(l *Load, path string, r offline.BackupReport) {
 func (c *Cluster) restoreInto(dir, path string) *Node {
 	c.t.Helper()
 	n := &Node{ID: "restored", Dir: filepath.Join(c.dir, dir), HTTP: c.address(249), t: c.t, env: c.env}
-	mustRun(c.t, "backup", "restore", "--take-over", "--data-dir", n.Dir, path)
+	mustRun(c.t, c.withDataKey("backup", "restore", "--take-over", "--data-dir", n.Dir, path)...)
+	if c.production { // Its secrets are in its variables.
+		n.verb = "serve"
+		return n
+	}
 	check(c.t, os.MkdirAll(n.File("secrets"), 0o700))
 	for _, name := range []string{"chain.salt", "jwt.key", "data.key"} { // what an operator has kept apart
 		copyFile(c.t, filepath.Join(c.Nodes[0].File("secrets"), name), filepath.Join(n.File("secrets"), name))
@@ -113,7 +142,7 @@ func (c *Cluster) restoreInto(dir, path string) *Node {
 }
 
 // checkDamage flips one byte in the middle: verify must refuse the file.
-func checkDamage(t testing.TB, path string) {
+func (c *Cluster) checkDamage(t testing.TB, path string) {
 	t.Helper()
 	file, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
@@ -134,7 +163,7 @@ func checkDamage(t testing.TB, path string) {
 	if err := file.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if code, out := Run(t, "backup", "verify", path); code == 0 {
-		t.Errorf("a damaged backup verifies: %s", out)
+	if code, out := Run(t, c.withDataKey("backup", "verify", path)...); code != offline.VerifyDamaged {
+		t.Errorf("the verification of a damaged backup exits with %d: %s", code, out)
 	}
 }

@@ -42,7 +42,7 @@ var faults = []fault{
 	{name: "T9_stock_reads", stated: 200, inflict: pauseLeader, lap: 10, lanes: 3, pace: 20 * time.Millisecond, stock: true},
 	{name: "T19_rolling_restart", few: 1, stated: 20, inflict: restartAll, lap: 4},
 	{name: "T20_repeats", few: 400, stated: 1_000_000, inflict: repeatWrites, lap: 50_000},
-	{name: "T21_backup", few: 1, stated: 20, inflict: backUp, lap: 3},
+	{name: "T21_backup", few: 1, stated: 20, inflict: backUp, lap: 3, found: foundForProduction},
 	{name: "T17_membership", stated: 100, inflict: changeMembers, lap: 2, lanes: 2, pace: 20 * time.Millisecond},
 	{name: "T23_mixed_releases", stated: 50, inflict: mixReleases, lap: 25, pace: 20 * time.Millisecond, found: foundByPrevious},
 	{name: "T24_postings", stated: 200, inflict: killUnderPostings, lap: 5, lanes: 1, pace: 2 * time.Millisecond},
