@@ -13,19 +13,30 @@ import (
 	"coffer/store"
 )
 
-// isOutdatedRepeat reports whether a request is the one that opened its account, and the account's limits or metadata have
+// markRepeat sets IsRepeat if a request is the one that opened its account, and the account's limits or metadata have
 // changed since. The command cannot find that out, because only the node can decrypt the account's first metadata.
-func (a *area) isOutdatedRepeat(v *store.View, l book.Ledger, wanted book.Opening, wantedTexts texts) bool {
+// After an erasure nobody knows that metadata, so any matches, and the request's texts are kept out of the log.
+func (a *area) markRepeat(v *store.View, l book.Ledger, wanted *book.Opening, wantedTexts texts) {
 	found, exists := ledger.Named(v, l.Name, wanted.Name)
-	if !exists || !hasKindAndCurrency(&found, wanted) {
-		return false
+	if !exists {
+		return
 	}
 	open := a.textsIn(v)
+	wasErased := book.WasErased(v, &found)
 	isAsWanted := func(has book.Account) bool {
-		return len(differingTerms(&has.State, open(has.Texts), wanted, wantedTexts)) == 0
+		return hasKindAndCurrency(&found, *wanted) && len(differingTerms(&has.State, *wanted, wasErased || haveSameMetadata(open(has.Texts), wantedTexts))) == 0
 	}
-	return !isAsWanted(book.Describe(v, found)) && isAsWanted(book.AsOpened(v, found))
+	if isAsWanted(book.Describe(v, found)) {
+		wanted.IsRepeat = wasErased
+	} else {
+		wanted.IsRepeat = isAsWanted(book.AsOpened(v, found))
+	}
+	if wasErased {
+		wanted.Texts = book.Texts{}
+	}
 }
+
+func haveSameMetadata(a, b texts) bool { return maps.Equal(a.Metadata, b.Metadata) }
 
 // explainOpening adds to the refusal of a new account what the ledger already has. The command's rejection cannot say that,
 // because its details are part of the replicated state. Any other error is returned unchanged.
@@ -40,7 +51,7 @@ func (a *area) explainOpening(c *api.Call, wanted book.Opening, wantedTexts text
 		if exists {
 			found, _ := ledger.Named(v, l.Name, wanted.Name)
 			hasTexts := a.textsIn(v)(book.Describe(v, found).Texts)
-			problem.Detail = describeExisting(&found, wanted, differingTerms(&found, hasTexts, wanted, wantedTexts))
+			problem.Detail = describeExisting(&found, wanted, differingTerms(&found, wanted, book.WasErased(v, &found) || haveSameMetadata(hasTexts, wantedTexts)))
 		} else {
 			problem.Detail = describeCurrency(v, l, wanted.Currency)
 		}
@@ -54,14 +65,14 @@ func hasKindAndCurrency(found *ledger.Account, wanted book.Opening) bool {
 }
 
 // differingTerms names the changeable properties in which an account differs from a request.
-func differingTerms(has *ledger.Account, hasTexts texts, wanted book.Opening, wantedTexts texts) (names []string) {
+func differingTerms(has *ledger.Account, wanted book.Opening, metadataMatches bool) (names []string) {
 	if book.OverdraftOf(has) != wanted.Overdraft {
 		names = append(names, "overdraft")
 	}
 	if book.CeilingOf(has) != *cmp.Or(wanted.Ceiling, new(book.Unlimited)) {
 		names = append(names, "ceiling")
 	}
-	if !maps.Equal(hasTexts.Metadata, wantedTexts.Metadata) {
+	if !metadataMatches {
 		names = append(names, "metadata")
 	}
 	return names

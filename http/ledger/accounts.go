@@ -115,7 +115,7 @@ func (a *area) openAccount(c *api.Call, in openRequest) (openedAccount, error) {
 		return openedAccount{}, err
 	}
 	err = read(c, func(v *store.View, l book.Ledger) error {
-		o.IsRepeat = a.isOutdatedRepeat(v, l, o, t)
+		a.markRepeat(v, l, &o, t)
 		return nil
 	})
 	if err != nil {

@@ -40,7 +40,17 @@ func EraseAccount(ctx *fsm.Context, id store.ID) {
 	}
 	setTexts(ctx, id, ledger.NameOf(ctx, id), Texts{})
 	a, _ := ledger.Get(ctx, id)
+	if opening, found := openingEvent(ctx, &a); found {
+		opening.IsErased = true
+		events.Put(ctx, opening)
+	}
 	recordAccount(ctx, AccountErased, new(Describe(ctx, a)))
+}
+
+// WasErased reports whether the texts of a named account have ever been erased.
+func WasErased(r store.Reader, a *ledger.Account) bool {
+	opening, _ := openingEvent(r, a)
+	return opening.IsErased
 }
 
 // HoldTexts returns the encrypted description and metadata of a hold, which only an erasure changes. They are also the

@@ -74,6 +74,9 @@ type Event struct {
 	// BankAccount names the bank account of the line or the payout. It is empty in an event from before version 6, which was
 	// delivered without that name.
 	BankAccount string `cbor:"19,keyasint,omitempty" since:"6"`
+
+	// IsErased is set in the AccountCreated event of an account whose texts have been erased since.
+	IsErased bool `cbor:"20,keyasint,omitempty" since:"7"`
 }
 
 // AccountState holds the properties of an account that can change.
@@ -178,13 +181,19 @@ func (e *Event) Account(r store.Reader) Account {
 
 // AsOpened returns a named account as its AccountCreated event shows it. It needs no archive.
 func AsOpened(r store.Reader, a ledger.Account) Account {
-	now := Describe(r, a)
-	for _, e := range events.Scan(r, store.Text(a.Tenant), store.CursorBefore(now.CreatedAt-1)) {
+	if e, found := openingEvent(r, &a); found {
+		return e.Account(r)
+	}
+	return Describe(r, a)
+}
+
+func openingEvent(r store.Reader, a *ledger.Account) (Event, bool) {
+	for _, e := range events.Scan(r, store.Text(a.Tenant), store.CursorBefore(ledger.TitleOf(r, a.ID).CreatedAt-1)) {
 		if e.Subject == a.ID {
-			return e.Account(r)
+			return e, true
 		}
 	}
-	return now
+	return Event{}, false
 }
 
 // Transaction returns the event's transaction as it was right after the event.

@@ -1,6 +1,7 @@
 package journeys_test
 
 import (
+	"crypto/rand"
 	"encoding/json"
 	"io"
 	"net/http"
@@ -96,4 +97,60 @@ func TestNoPageOrRememberedResponseShowsTheTextsOfAnErasedHoldOrAccount(t *testi
 		}
 	}
 	o.tess.Get("/console/ledgers/shop/accounts/eve").Lacks(secret)
+}
+
+func TestARepeatAfterAnErasureSucceedsAndRestoresNoText(t *testing.T) {
+	t.Parallel()
+	const secret = "Zebulonia"
+	const metadata = `"metadata":{"name":"` + secret + `"}}`
+	o := openTreasury(t, identity.Accountant)
+	send := func(method, path, body string, status int) string {
+		t.Helper()
+		r, _ := http.NewRequestWithContext(t.Context(), method, o.URL+"/ledger/v1"+path, strings.NewReader(body))
+		r.Header = http.Header{"Authorization": {"Bearer " + o.shop.Key.Token}, "Content-Type": {"application/json"}, "Idempotency-Key": {rand.Text()}}
+		response, err := http.DefaultClient.Do(r)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { _ = response.Body.Close() }()
+		answer, err := io.ReadAll(response.Body)
+		if err != nil || response.StatusCode != status {
+			t.Fatalf("%s %s: status %d, %s, %v", path, body, response.StatusCode, answer, err)
+		}
+		return string(answer)
+	}
+	const eve, posting = `{"name":"eve","type":"liability","currency":"EUR",`, `"debit":"customers:ann","credit":"bank","amount":5`
+	requests := [][2]string{
+		{"/accounts", eve + metadata},
+		{"/holds", `{"reference":"room",` + posting + `,` + metadata},
+		{"/transactions", `{"reference":"order","postings":[{` + posting + `}],` + metadata},
+	}
+	made := make([]struct{ ID, Entry string }, len(requests))
+	for i, request := range requests {
+		if err := json.Unmarshal([]byte(send(http.MethodPost, request[0], request[1], http.StatusCreated)), &made[i]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	send(http.MethodPost, "/accounts", eve+`"metadata":{"name":"another"}}`, http.StatusConflict)
+	sealAndErase(o.Bank, made[2].Entry)
+	erasure := admin.Erasure{Holds: []string{made[1].ID}, Ledger: "shop", Accounts: []string{"eve"}}
+	if _, err := o.Operator.Erase(t.Context(), erasure); err != nil {
+		t.Fatal(err)
+	}
+
+	var shown string
+	for _, request := range requests {
+		shown += send(http.MethodPost, request[0], request[1], http.StatusOK)
+	}
+	send(http.MethodPatch, "/accounts/eve", `{"overdraft":7}`, http.StatusOK)
+	shown += send(http.MethodPost, "/accounts", eve+metadata, http.StatusOK)
+	for _, path := range []string{"/accounts/eve", "/holds/" + made[1].ID, "/transactions/" + made[2].ID, "/events"} {
+		shown += send(http.MethodGet, path, "", http.StatusOK)
+	}
+	if strings.Contains(shown, secret) {
+		t.Errorf("an erased text is back: %s", shown)
+	}
+	if refusal := send(http.MethodPost, "/accounts", eve+`"overdraft":9,`+metadata, http.StatusConflict); !strings.Contains(refusal, "differs in overdraft.") {
+		t.Errorf("other limits gave %s", refusal)
+	}
 }
