@@ -116,7 +116,7 @@ func (c *Client) EventsOfTypes(ctx context.Context, types []string, after string
 	return c.events(ctx, after, url.Values{"types": {names}})
 }
 
-// noTypesError refuses an empty filter, which the API would read as all types.
+// noTypesError refuses a filter that names no type.
 func noTypesError() error {
 	return &Error{Code: "invalid_request", Field: "types", Detail: "types must name a type, or * for all"}
 }

@@ -30,6 +30,7 @@ unset: Any = None
 
 refused: list[tuple[str, Callable[[], object]]] = [
     ("amount", lambda: ledger.capture_hold("h", {"amount": unset})),
+    ("final", lambda: ledger.capture_hold("h", {"amount": 5, "final": unset})),
     ("the capture", lambda: ledger.capture_hold("h", unset)),
     ("postings", lambda: ledger.reverse("t", {"postings": unset})),
     ("the reversal", lambda: ledger.reverse("t", unset)),
@@ -43,6 +44,18 @@ for field, call in refused:
         call()
     except LedgerError as error:
         assert error.code == "invalid_request" and error.problem["field"] == field, error
+    assert not sent, sent
+
+advised: list[tuple[str, Callable[[], object]]] = [
+    ("to take all that remains", lambda: ledger.capture_hold("h", {"amount": unset})),
+    ("give it a value", lambda: ledger.reverse("t", {"postings": [{"debit": "a", "credit": "b", "amount": unset}]})),
+    ("checked against it", lambda: ledger.post({"postings": [], "assert": [{"account": "a", "balance": unset}]})),
+]
+for advice, call in advised:
+    try:
+        call()
+    except LedgerError as error:
+        assert str(error.problem["detail"]).endswith(advice), error
     assert not sent, sent
 
 accepted: list[tuple[str, Callable[[], object]]] = [

@@ -16,6 +16,12 @@ for (const [field, call] of [
   ["amount", () => ledger.captureHold("h", { amount: null, postings: undefined })],
   ["amount", () => ledger.captureHold("h", { amount: () => 5 })],
   ["amount", () => ledger.captureHold("h", { amount: 2 ** 53 })],
+  ["ammount", () => ledger.captureHold("h", { ammount: undefined })],
+  ["final", () => ledger.captureHold("h", { amount: 5, final: undefined })],
+  ["finall", () => ledger.captureHold("h", { amount: 5, finall: undefined }, { dryRun: true })],
+  ["posting", () => ledger.reverse("t", { posting: undefined })],
+  ["form", () => ledger.resendEvents("whk_1", { form: undefined })],
+  ["acount", () => ledger.transactions({ acount: undefined }).next()],
   ["body", () => ledger.captureHold("h", undefined)],
   ["body", () => ledger.captureHold("h", new Map([["amount", 5]]))],
   ["postings", () => ledger.reverse("t", { postings: undefined })],
@@ -31,12 +37,22 @@ for (const [field, call] of [
 ]) {
   await assert.rejects(call, (error) => error.code === "invalid_request" && error.problem.field === field, String(call));
 }
+for (const [advice, call] of [
+  ["to take all that remains", () => ledger.captureHold("h", { amount: undefined })],
+  ["give it a value", () => ledger.reverse("t", { postings: [{ debit: "a", credit: "b", amount: undefined }] })],
+  ["give it a value", () => ledger.placeHold({ amount: undefined })],
+  ["checked against it", () => ledger.post({ assert: [{ account: "a", balance: undefined }] })],
+  ["no filter", () => ledger.holds({ account: undefined }).next()],
+]) {
+  await assert.rejects(call, (error) => error.problem.detail.endsWith(advice), String(call));
+}
 assert.deepEqual(sent, []);
 
 for (const [want, call] of [
   ["/holds/h/capture{}", () => ledger.captureHold("h")],
   ["/transactions/t/reverse{}", () => ledger.reverse("t", { description: undefined })],
   ['/holds/h/capture{"amount":5,"metadata":{}}', () => ledger.captureHold("h", { amount: 5, postings: undefined, metadata: { amount: undefined } })],
+  ['/holds/h/capture{"metadata":{}}', () => ledger.captureHold("h", { reference: undefined, metadata: { room: undefined } })],
   ['/holds/h/adjust{"expiresAt":null}', () => ledger.adjustHold("h", { expiresAt: null })],
   ['/transactions/t/metadata{"amount":null}', () => ledger.request("PATCH", "/transactions/t/metadata", { amount: null })],
   ['/transactions{"assert":[{"balance":9007199254740993}]}', () => ledger.post({ assert: [{ balance: 9007199254740993n }] })],

@@ -17,6 +17,11 @@ const decisive = {
   expiresAt: [], ttlHours: [], votesCloseAt: [], documentExpiresOn: [],
 };
 
+/** The routes that take all the money unless the body says how much, and those that give all scopes or all events. */
+const takingAllMoney = /\/(refund|refund\/bulk|disburse|deposits\/[^/]+\/confirm)$/;
+const takingAllElse = /\/(merchant\/keys|webhook-subs(\/[^/]+)?)$/;
+const harmless = ["description", "memo", "reason", "paymentRef", "txId", "force", "name", "secret", "url"];
+
 /** Turns the arguments of request into an operation, and the options that every method has. */
 export function operationOf(method: Operation["method"], path: string, input: object | undefined, options: RequestOptions): [Operation, Options] {
   checkMembers("the options", options);
@@ -56,7 +61,10 @@ export function callOf(operation: Operation, options: Options): Call {
     return { method, path, body: undefined, key: undefined, dryRun, signal: options.signal };
   }
   const key = keyOf(`${method} ${path}`, options.idempotencyKey);
-  return { method, path, body: stringifyBody(body, { decisive, faultOf, refuse }), key, dryRun, signal: options.signal };
+  const [route = ""] = path.split("?");
+  const takesAll = takingAllMoney.test(route);
+  const rules = { decisive, takesAll, harmless: takesAll || takingAllElse.test(route) ? harmless : undefined, faultOf, refuse };
+  return { method, path, body: stringifyBody(body, rules), key, dryRun, signal: options.signal };
 }
 
 function keyOf(route: string, given: string | undefined): string | undefined {

@@ -377,7 +377,7 @@ function checkOptions(options: Options): void {
   }
 }
 
-/** Refuses an empty filter, which the API would read as all types. */
+/** Refuses a filter that names no type. */
 function requireTypes(types: EventFilter): EventFilter {
   if (!Array.isArray(types) || !types.some(Boolean)) {
     throw new LedgerError({ code: "invalid_request", field: "types", detail: "types must be a list that names a type, or * for all" });

@@ -24,6 +24,13 @@ export function parseJSON(text: string): unknown {
 export interface BodyRules {
   /** The members whose absence means everything or no limit. Each may lack a value only beside one that says it instead. */
   decisive: Readonly<Record<string, readonly string[]>>;
+  /** Whether a body without an amount or postings takes all the money that remains. */
+  takesAll: boolean;
+  /**
+   * Is given where a missing member means everything, and names the only other members that may be undefined. JSON drops an
+   * undefined member, so the API could not tell that its name is misspelt.
+   */
+  harmless?: readonly string[] | undefined;
   /** A decisive member for which null has a meaning of its own. */
   nullable?: string | undefined;
   /** Returns what is wrong with a number, if anything. */
@@ -41,7 +48,11 @@ export function stringifyBody(body: unknown, rules: BodyRules): string {
     const instead = Object.hasOwn(rules.decisive, field) && !ownNames.has(this) ? rules.decisive[field] : undefined;
     const isMeant = value === null && this[field] === null && field === rules.nullable;
     if (instead && lacksValue(value) && !isMeant && instead.every((other) => lacksValue(this[other]))) {
-      throw rules.refuse(field, withoutValue(field, value));
+      throw rules.refuse(field, withoutValue(field, value, adviceOn(field, rules.takesAll && this === body)));
+    }
+    const isDropped = lacksValue(value) && value !== null && field !== "" && !ownNames.has(this);
+    if (isDropped && !instead && rules.harmless?.includes(field) === false) {
+      throw rules.refuse(field, withoutValue(field, value, "check its spelling, and give it a value or leave it out"));
     }
     const fault = typeof value === "number" ? rules.faultOf(field, value) : undefined;
     if (fault !== undefined) {
@@ -56,8 +67,22 @@ export function lacksValue(value: unknown): boolean {
   return value === undefined || value === null || typeof value === "function" || typeof value === "symbol";
 }
 
-/** Returns the message for a member or a filter that has no value. */
-export function withoutValue(field: string, value: unknown): string {
+/** Says what to do about a decisive member that has no value. */
+function adviceOn(field: string, takesAll: boolean): string {
+  if (field.startsWith("amount") || field === "postings") {
+    return takesAll ? "give it a value, or leave it out to take all that remains" : "give it a value";
+  }
+  if (["assert", "balance", "atLeast", "atMost"].includes(field)) {
+    return "give it a value, because the balance would not be checked against it";
+  }
+  if (field === "final") {
+    return "give true to release the rest of the hold, or false to keep it";
+  }
+  return "give it a value, or leave it out if you do not mean to set it";
+}
+
+/** Returns the message for a member that has no value. The default advice is that for a filter. */
+export function withoutValue(field: string, value: unknown, advice = "give it a value, or leave it out if you mean no filter"): string {
   const state = value === "" ? "empty" : value === undefined || value === null ? String(value) : `a ${typeof value}`;
-  return `${field} is ${state}: give it a value, or leave it out if you mean everything or no limit`;
+  return `${field} is ${state}: ${advice}`;
 }

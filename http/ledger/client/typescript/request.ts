@@ -4,8 +4,13 @@ import type { Query } from "./types.js";
 
 const decisive = {
   amount: ["postings"], postings: ["amount", "payoutIds", "transactionId"], balance: ["atLeast", "atMost"], atLeast: ["balance"], atMost: ["balance"],
-  overdraft: [], ceiling: [], expiresAt: [], assert: [], screening: [], types: [], from: [], through: [], overlapSeconds: [],
+  overdraft: [], ceiling: [], expiresAt: [], assert: [], screening: [], types: [], from: [], through: [], overlapSeconds: [], final: [],
 };
+
+/** The routes that take all the money that remains unless the body says how much, and those that take all events or a whole line. */
+const takingAllMoney = /\/(capture|reverse)$/;
+const takingAllElse = /^\/webhooks(\/|$)|^\/bank\/lines\/[^/]+\/book$/;
+const harmless = ["description", "reference", "metadata", "date", "force", "inheritMetadata", "also", "upTo", "url", "noPayout", "payoutIds", "transactionId"];
 
 /** These parameters only say where a list goes on, or in which form. Without a value they are left out. */
 const paging = ["cursor", "after", "limit", "order", "format", "depth", "balanceDays"];
@@ -32,7 +37,12 @@ export function encodeBody(path: string, body: unknown): string {
   checkMembers("body", body);
   const [route = ""] = path.split("?");
   const nullable = route.endsWith("/adjust") ? "expiresAt" : undefined;
-  return stringifyBody(body, { decisive: route.endsWith("/metadata") ? {} : decisive, nullable, faultOf, refuse });
+  const takesAll = takingAllMoney.test(route);
+  return stringifyBody(body, {
+    decisive: route.endsWith("/metadata") ? {} : decisive,
+    harmless: takesAll || takingAllElse.test(route) ? harmless : undefined,
+    takesAll, nullable, faultOf, refuse,
+  });
 }
 
 /** Adds parameters to a path. They replace those of the same names that the path has. A filter without a value is refused. */

@@ -12,7 +12,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any, Literal, cast
 from urllib.parse import parse_qsl, quote, urlencode
 
-from ._absent import PAGING, check_body, refusal
+from ._absent import PAGING, TAKE_ALL, check_body, refusal
 from ._retry import Call, Cluster
 from ._transport import Node
 from .bank import BankAccount, BankLine, BankReference, LineBooking, NewPayout, NewVirtualAccount, Payout, Reconciliation, VirtualAccount
@@ -374,12 +374,12 @@ class Ledger:
 
 def _require(name: str, body: Mapping[str, object] | None) -> Mapping[str, object]:
     if body is None:
-        raise refusal(name, "is None")
+        raise refusal(name, "is None", TAKE_ALL)
     return body
 
 
 def _require_types(types: Sequence[str]) -> Sequence[str]:
-    """Refuses an empty filter, which the API would read as all types."""
+    """Refuses a filter that names no type."""
     if isinstance(types, str) or not any(types):
         raise LedgerError({"code": "invalid_request", "field": "types", "detail": "types must be a list that names a type, or * for all"})
     return types

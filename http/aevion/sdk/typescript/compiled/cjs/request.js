@@ -14,6 +14,9 @@ const decisive = {
     allowedMerchants: [], lockedToMerchant: [], lockedToCategory: [], scopes: [], requireSignature: [], events: [],
     expiresAt: [], ttlHours: [], votesCloseAt: [], documentExpiresOn: [],
 };
+const takingAllMoney = /\/(refund|refund\/bulk|disburse|deposits\/[^/]+\/confirm)$/;
+const takingAllElse = /\/(merchant\/keys|webhook-subs(\/[^/]+)?)$/;
+const harmless = ["description", "memo", "reason", "paymentRef", "txId", "force", "name", "secret", "url"];
 function operationOf(method, path, input, options) {
     checkMembers("the options", options);
     const { query = {}, merchantKey, ...common } = options;
@@ -50,7 +53,10 @@ function callOf(operation, options) {
         return { method, path, body: undefined, key: undefined, dryRun, signal: options.signal };
     }
     const key = keyOf(`${method} ${path}`, options.idempotencyKey);
-    return { method, path, body: (0, json_js_1.stringifyBody)(body, { decisive, faultOf, refuse }), key, dryRun, signal: options.signal };
+    const [route = ""] = path.split("?");
+    const takesAll = takingAllMoney.test(route);
+    const rules = { decisive, takesAll, harmless: takesAll || takingAllElse.test(route) ? harmless : undefined, faultOf, refuse };
+    return { method, path, body: (0, json_js_1.stringifyBody)(body, rules), key, dryRun, signal: options.signal };
 }
 function keyOf(route, given) {
     if (given === undefined) {

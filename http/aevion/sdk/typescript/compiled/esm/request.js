@@ -11,6 +11,10 @@ const decisive = {
     allowedMerchants: [], lockedToMerchant: [], lockedToCategory: [], scopes: [], requireSignature: [], events: [],
     expiresAt: [], ttlHours: [], votesCloseAt: [], documentExpiresOn: [],
 };
+/** The routes that take all the money unless the body says how much, and those that give all scopes or all events. */
+const takingAllMoney = /\/(refund|refund\/bulk|disburse|deposits\/[^/]+\/confirm)$/;
+const takingAllElse = /\/(merchant\/keys|webhook-subs(\/[^/]+)?)$/;
+const harmless = ["description", "memo", "reason", "paymentRef", "txId", "force", "name", "secret", "url"];
 /** Turns the arguments of request into an operation, and the options that every method has. */
 export function operationOf(method, path, input, options) {
     checkMembers("the options", options);
@@ -49,7 +53,10 @@ export function callOf(operation, options) {
         return { method, path, body: undefined, key: undefined, dryRun, signal: options.signal };
     }
     const key = keyOf(`${method} ${path}`, options.idempotencyKey);
-    return { method, path, body: stringifyBody(body, { decisive, faultOf, refuse }), key, dryRun, signal: options.signal };
+    const [route = ""] = path.split("?");
+    const takesAll = takingAllMoney.test(route);
+    const rules = { decisive, takesAll, harmless: takesAll || takingAllElse.test(route) ? harmless : undefined, faultOf, refuse };
+    return { method, path, body: stringifyBody(body, rules), key, dryRun, signal: options.signal };
 }
 function keyOf(route, given) {
     if (given === undefined) {

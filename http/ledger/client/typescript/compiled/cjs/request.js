@@ -6,8 +6,11 @@ const error_js_1 = require("./error.js");
 const json_js_1 = require("./json.js");
 const decisive = {
     amount: ["postings"], postings: ["amount", "payoutIds", "transactionId"], balance: ["atLeast", "atMost"], atLeast: ["balance"], atMost: ["balance"],
-    overdraft: [], ceiling: [], expiresAt: [], assert: [], screening: [], types: [], from: [], through: [], overlapSeconds: [],
+    overdraft: [], ceiling: [], expiresAt: [], assert: [], screening: [], types: [], from: [], through: [], overlapSeconds: [], final: [],
 };
+const takingAllMoney = /\/(capture|reverse)$/;
+const takingAllElse = /^\/webhooks(\/|$)|^\/bank\/lines\/[^/]+\/book$/;
+const harmless = ["description", "reference", "metadata", "date", "force", "inheritMetadata", "also", "upTo", "url", "noPayout", "payoutIds", "transactionId"];
 const paging = ["cursor", "after", "limit", "order", "format", "depth", "balanceDays"];
 function refuse(field, detail) {
     return new error_js_1.LedgerError({ code: "invalid_request", field, detail });
@@ -25,7 +28,12 @@ function encodeBody(path, body) {
     checkMembers("body", body);
     const [route = ""] = path.split("?");
     const nullable = route.endsWith("/adjust") ? "expiresAt" : undefined;
-    return (0, json_js_1.stringifyBody)(body, { decisive: route.endsWith("/metadata") ? {} : decisive, nullable, faultOf, refuse });
+    const takesAll = takingAllMoney.test(route);
+    return (0, json_js_1.stringifyBody)(body, {
+        decisive: route.endsWith("/metadata") ? {} : decisive,
+        harmless: takesAll || takingAllElse.test(route) ? harmless : undefined,
+        takesAll, nullable, faultOf, refuse,
+    });
 }
 function withQuery(path, query = {}) {
     checkMembers("query", query);

@@ -284,7 +284,7 @@ function checkOptions(options) {
         }
     }
 }
-/** Refuses an empty filter, which the API would read as all types. */
+/** Refuses a filter that names no type. */
 function requireTypes(types) {
     if (!Array.isArray(types) || !types.some(Boolean)) {
         throw new LedgerError({ code: "invalid_request", field: "types", detail: "types must be a list that names a type, or * for all" });

@@ -7,6 +7,13 @@ export declare function parseJSON(text: string): unknown;
 export interface BodyRules {
     /** The members whose absence means everything or no limit. Each may lack a value only beside one that says it instead. */
     decisive: Readonly<Record<string, readonly string[]>>;
+    /** Whether a body without an amount or postings takes all the money that remains. */
+    takesAll: boolean;
+    /**
+     * Is given where a missing member means everything, and names the only other members that may be undefined. JSON drops an
+     * undefined member, so the API could not tell that its name is misspelt.
+     */
+    harmless?: readonly string[] | undefined;
     /** A decisive member for which null has a meaning of its own. */
     nullable?: string | undefined;
     /** Returns what is wrong with a number, if anything. */
@@ -17,5 +24,5 @@ export interface BodyRules {
 export declare function stringifyBody(body: unknown, rules: BodyRules): string;
 /** Tells whether JSON would send nothing or null for a value. */
 export declare function lacksValue(value: unknown): boolean;
-/** Returns the message for a member or a filter that has no value. */
-export declare function withoutValue(field: string, value: unknown): string;
+/** Returns the message for a member that has no value. The default advice is that for a filter. */
+export declare function withoutValue(field: string, value: unknown, advice?: string): string;

@@ -22,7 +22,11 @@ export function stringifyBody(body, rules) {
         const instead = Object.hasOwn(rules.decisive, field) && !ownNames.has(this) ? rules.decisive[field] : undefined;
         const isMeant = value === null && this[field] === null && field === rules.nullable;
         if (instead && lacksValue(value) && !isMeant && instead.every((other) => lacksValue(this[other]))) {
-            throw rules.refuse(field, withoutValue(field, value));
+            throw rules.refuse(field, withoutValue(field, value, adviceOn(field, rules.takesAll && this === body)));
+        }
+        const isDropped = lacksValue(value) && value !== null && field !== "" && !ownNames.has(this);
+        if (isDropped && !instead && rules.harmless?.includes(field) === false) {
+            throw rules.refuse(field, withoutValue(field, value, "check its spelling, and give it a value or leave it out"));
         }
         const fault = typeof value === "number" ? rules.faultOf(field, value) : undefined;
         if (fault !== undefined) {
@@ -35,8 +39,21 @@ export function stringifyBody(body, rules) {
 export function lacksValue(value) {
     return value === undefined || value === null || typeof value === "function" || typeof value === "symbol";
 }
-/** Returns the message for a member or a filter that has no value. */
-export function withoutValue(field, value) {
+/** Says what to do about a decisive member that has no value. */
+function adviceOn(field, takesAll) {
+    if (field.startsWith("amount") || field === "postings") {
+        return takesAll ? "give it a value, or leave it out to take all that remains" : "give it a value";
+    }
+    if (["assert", "balance", "atLeast", "atMost"].includes(field)) {
+        return "give it a value, because the balance would not be checked against it";
+    }
+    if (field === "final") {
+        return "give true to release the rest of the hold, or false to keep it";
+    }
+    return "give it a value, or leave it out if you do not mean to set it";
+}
+/** Returns the message for a member that has no value. The default advice is that for a filter. */
+export function withoutValue(field, value, advice = "give it a value, or leave it out if you mean no filter") {
     const state = value === "" ? "empty" : value === undefined || value === null ? String(value) : `a ${typeof value}`;
-    return `${field} is ${state}: give it a value, or leave it out if you mean everything or no limit`;
+    return `${field} is ${state}: ${advice}`;
 }

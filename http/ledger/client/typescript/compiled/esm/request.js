@@ -2,8 +2,12 @@ import { LedgerError } from "./error.js";
 import { lacksValue, stringifyBody, withoutValue } from "./json.js";
 const decisive = {
     amount: ["postings"], postings: ["amount", "payoutIds", "transactionId"], balance: ["atLeast", "atMost"], atLeast: ["balance"], atMost: ["balance"],
-    overdraft: [], ceiling: [], expiresAt: [], assert: [], screening: [], types: [], from: [], through: [], overlapSeconds: [],
+    overdraft: [], ceiling: [], expiresAt: [], assert: [], screening: [], types: [], from: [], through: [], overlapSeconds: [], final: [],
 };
+/** The routes that take all the money that remains unless the body says how much, and those that take all events or a whole line. */
+const takingAllMoney = /\/(capture|reverse)$/;
+const takingAllElse = /^\/webhooks(\/|$)|^\/bank\/lines\/[^/]+\/book$/;
+const harmless = ["description", "reference", "metadata", "date", "force", "inheritMetadata", "also", "upTo", "url", "noPayout", "payoutIds", "transactionId"];
 /** These parameters only say where a list goes on, or in which form. Without a value they are left out. */
 const paging = ["cursor", "after", "limit", "order", "format", "depth", "balanceDays"];
 function refuse(field, detail) {
@@ -25,7 +29,12 @@ export function encodeBody(path, body) {
     checkMembers("body", body);
     const [route = ""] = path.split("?");
     const nullable = route.endsWith("/adjust") ? "expiresAt" : undefined;
-    return stringifyBody(body, { decisive: route.endsWith("/metadata") ? {} : decisive, nullable, faultOf, refuse });
+    const takesAll = takingAllMoney.test(route);
+    return stringifyBody(body, {
+        decisive: route.endsWith("/metadata") ? {} : decisive,
+        harmless: takesAll || takingAllElse.test(route) ? harmless : undefined,
+        takesAll, nullable, faultOf, refuse,
+    });
 }
 /** Adds parameters to a path. They replace those of the same names that the path has. A filter without a value is refused. */
 export function withQuery(path, query = {}) {

@@ -153,7 +153,7 @@ export interface Adjustment {
 export interface Capture extends Details {
     amount?: Amount;
     postings?: Posting[];
-    /** Unless this is false, the rest of the hold is released. */
+    /** Unless this is false, the rest of the hold is released. Undefined is refused. */
     final?: boolean;
     /** A newer screening of the same payee, in place of the hold's own. */
     screening?: string;
