@@ -32,7 +32,7 @@ var errSaltMissing = fsm.Reject(fsm.Conflict, "salt_missing")
 var sealCodes = api.Codes{
 	ledger.ErrUnfounded.Code: {Status: http.StatusServiceUnavailable, Message: "The cluster is not initialized yet. Try again when its first start has finished."},
 	seal.ErrStale.Code:       {Status: http.StatusConflict, Message: "The balances were not sealed, because another seal (a hash chain entry that commits to all balances) was written in the meantime. If you still need a new one, run the command again."},
-	seal.ErrNoEntry.Code:     {Status: http.StatusNotFound, Message: "The hash chain has no entry with this id:"},
+	seal.ErrNoEntry.Code:     {Status: http.StatusNotFound, Message: "Nothing was erased. An entry's id begins with vnx_, and a ledger's transaction shows it in its field entry. The hash chain has no entry with this id:"},
 	ledger.ErrNoHold.Code:    {Message: "Nothing was erased, because no hold has this id:"},
 	seal.ErrUnsealed.Code:    {Status: http.StatusConflict, Message: "Nothing was erased, because the balances must first be sealed (recorded in the hash chain) after this entry. Run coffer audit seal, and then try again."},
 	seal.ErrNeeded.Code:      {Status: http.StatusConflict, Message: "Nothing was erased, because the content of an entry is still needed:"},

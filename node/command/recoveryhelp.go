@@ -234,11 +234,12 @@ The node reads all of these once, while payments go on. Every verification recom
 // Help lists the entries that cannot be erased.
 func (eraseCommand) Help() string {
 	return `The command erases all that it names, or nothing. For a transaction, a hold or an account of the ledger API it removes only the description and the metadata.
-Holds and accounts need no seal. A payout keeps its metadata with its hold, so give the id of that hold.
+Name a transaction by the id in its field entry. Holds and accounts need no seal. A payout keeps its metadata with its hold, so give the id of that hold.
 A request that is repeated with its Idempotency-Key still has no second effect, and its response has no erased text but what the request itself has sent.
 
 These entries are always refused, with opening_needed: seals, erasures, epochs, rotations of the HMAC key, closings of periods, changes of the time zone,
-the opening of a ledger's account, a refund and the payment that it refunded, entries on a partner's settlement statement, and movements of VirtuOZ.
+and the opening of a ledger's account. In the payment APIs, so are a refund and the payment that it refunded, entries on a partner's settlement
+statement, and movements of VirtuOZ.
 A payout in progress, and money that has not yet reached a wallet, are refused until they are settled.
 
 For its reports, Coffer keeps an erased payment's transaction id, accounts and amounts outside the hash chain. An auditor's export does not include them.
