@@ -139,8 +139,12 @@ func TestARepeatAfterAnErasureSucceedsAndRestoresNoText(t *testing.T) {
 	}
 
 	var shown string
-	for _, request := range requests {
+	for _, request := range requests[:2] {
 		shown += send(http.MethodPost, request[0], request[1], http.StatusOK)
+	}
+	// The response to a repeated transaction has the texts that the request itself has sent.
+	if again := send(http.MethodPost, requests[2][0], requests[2][1], http.StatusOK); !strings.Contains(again, made[2].ID) {
+		t.Errorf("the repeated transaction gave %s", again)
 	}
 	send(http.MethodPatch, "/accounts/eve", `{"overdraft":7}`, http.StatusOK)
 	shown += send(http.MethodPost, "/accounts", eve+metadata, http.StatusOK)
