@@ -8,7 +8,8 @@ import (
 )
 
 // MaxWaiting is how many deliveries may wait for one subscription before it hears of no
-// more events. What its owner sends again or as a test is always queued.
+// more events. What its owner sends again or as a test is always queued. A stopped subscription has no limit, and
+// what it has collected does not count afterwards.
 const MaxWaiting = 10_000
 
 // tooMany is what the owner reads while a subscription is full.
@@ -18,6 +19,9 @@ const tooMany = "too many deliveries wait"
 type backlog struct {
 	Subscription store.ID `cbor:"1,keyasint"`
 	Waiting      int64    `cbor:"2,keyasint"`
+	// Spared is how many do not count against MaxWaiting: those that waited while the subscription was stopped. It falls when
+	// fewer than that wait.
+	Spared int64 `cbor:"3,keyasint,omitempty" since:"7"`
 }
 
 var backlogs = store.NewTable("outbox.backlogs", func(b *backlog) store.ID { return b.Subscription })
@@ -34,15 +38,29 @@ func recount(ctx *fsm.Context, d *Delivery, from, to Status) {
 	if from.waits() == to.waits() {
 		return
 	}
-	b := backlog{Subscription: d.Subscription, Waiting: Backlog(ctx, d.Subscription) + 1}
+	b, _ := backlogs.Get(ctx, d.Subscription)
+	b.Subscription = d.Subscription
 	if from.waits() {
-		b.Waiting -= 2
+		b.Waiting--
+	} else {
+		b.Waiting++
 	}
+	b.Spared = min(b.Spared, b.Waiting)
 	if b.Waiting == 0 {
 		backlogs.Delete(ctx, b.Subscription)
 		return
 	}
 	backlogs.Put(ctx, b)
+}
+
+// makeRoom reports whether one more delivery may wait for a subscription. If that is stopped, it spares all that wait.
+func makeRoom(ctx *fsm.Context, s *Subscription) bool {
+	b, _ := backlogs.Get(ctx, s.ID)
+	if b.Waiting > b.Spared && s.Stopped(ctx, ctx.Now) {
+		b.Spared = b.Waiting
+		backlogs.Put(ctx, b)
+	}
+	return b.Waiting-b.Spared < MaxWaiting
 }
 
 // refuse notes that a subscription had no room for a delivery. Its newest one says so.

@@ -152,7 +152,7 @@ func queueLetters(ctx *fsm.Context, c *Dispatch) {
 			s, ok := subscriptions.Get(ctx, id)
 			switch {
 			case !ok || s.RevokedAt != 0 || s.Disabled:
-			case Backlog(ctx, id) >= MaxWaiting:
+			case !makeRoom(ctx, &s):
 				refuse(ctx, &s)
 			default:
 				enqueue(ctx, &s, l, archived)

@@ -1,6 +1,8 @@
 package outbox
 
 import (
+	"slices"
+
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/store"
@@ -19,7 +21,8 @@ func (s *Subscription) Stopped(r store.Reader, now store.Time) bool {
 		return key.RevokedAt != 0 || key.ExpiresAt != 0 && key.ExpiresAt <= now
 	}
 	person, isActive := identity.Active(r, identity.TenantOf(r, s.Holder), s.Holder)
-	return !isActive || person.PersonSuspended(r)
+	hasLostRole := s.HolderRole != "" && !slices.Contains(identity.RolesOf(r, person), s.HolderRole)
+	return !isActive || person.PersonSuspended(r) || hasLostRole
 }
 
 // OfTenant returns the active subscriptions of a whole tenant, newest first.
@@ -32,7 +35,7 @@ func OfTenant(r store.Reader, tenant string) (all []Subscription) {
 
 // HandOver makes a key the holder of an endpoint. Its caller has checked that the key may read the endpoint's events.
 func HandOver(ctx *fsm.Context, s Subscription, key store.ID) (Subscription, error) {
-	s.Holder, s.HolderLeft = key, false
+	s.Holder, s.HolderLeft, s.HolderRole = key, false, ""
 	subscriptions.Put(ctx, s)
 	return s, EndpointChanged.Fire(ctx, &s)
 }
@@ -47,12 +50,22 @@ func StopHeldBy(ctx *fsm.Context, tenant string, holder store.ID) {
 	}
 }
 
+// TieToRole makes the subscriptions of a tenant that a person holds stop when that person loses a role on the platform.
+func TieToRole(ctx *fsm.Context, tenant string, holder store.ID, role string) {
+	for _, s := range OfTenant(ctx, tenant) {
+		if s.Holder == holder {
+			s.HolderRole = role
+			subscriptions.Put(ctx, s)
+		}
+	}
+}
+
 // noteChooser makes the actor, who has chosen the URL, the holder. A user's own subscription needs none, because it ends with
 // its owner's account.
 func (s *Subscription) noteChooser(ctx *fsm.Context) {
 	isCredential := ctx.Actor.Kind == fsm.Key || ctx.Actor.Kind == fsm.User
 	if s.Owner == "" && isCredential {
-		s.Holder, s.HolderLeft = store.ID(ctx.Actor.ID), false
+		s.Holder, s.HolderLeft, s.HolderRole = store.ID(ctx.Actor.ID), false, ""
 	}
 }
 

@@ -1,6 +1,7 @@
 package outbox_test
 
 import (
+	"slices"
 	"testing"
 
 	"coffer/fsm/fsmtest"
@@ -35,4 +36,25 @@ func TestAWebhookStopsWhenItsKeyExpiresAndGoesOnWhenItsURLIsSetAgain(t *testing.
 	p.Equal(isStopped(p.Bank, p.Tenant.ID), true)
 	bank.By(p.Bank, p.Server, outbox.SetTarget, target)
 	p.Equal(isStopped(p.Bank, p.Tenant.ID), false)
+}
+
+func TestAStoppedWebhookLosesNoEventBeforeOrAfterItsHandOver(t *testing.T) {
+	p := bank.New(t, fsmtest.Options{}).NewPartner()
+	brief := bank.By(p.Bank, p.Server, identity.CreateKey, identity.NewKey{Prefix: "key", Hash: "brief", ExpiresAt: p.Clock.Add(store.Hour)})
+	bank.By(p.Bank, brief.Actor(), outbox.SetTarget, target)
+	var s store.ID
+	p.Read(func(v *store.View) { s = outbox.OfTenant(v, string(p.Tenant.ID))[0].ID })
+	wantBacklog := func(want int64) {
+		t.Helper()
+		p.Read(func(v *store.View) {
+			p.Equal([]any{outbox.Backlog(v, s), outbox.CountsOf(v, string(p.Tenant.ID)).Refused, outbox.HasOld(v, p.Clock)}, []any{want, int64(0), false})
+		})
+	}
+	p.Advance(2 * store.Hour)
+	tell(p.Bank, "evt_1", slices.Repeat([]store.ID{s}, outbox.MaxWaiting+1)...)
+	p.Advance(60 * store.Day)
+	wantBacklog(outbox.MaxWaiting + 1)
+	bank.By(p.Bank, p.Server, outbox.SetTarget, target)
+	tell(p.Bank, "evt_2", s, s)
+	wantBacklog(outbox.MaxWaiting + 3)
 }

@@ -109,7 +109,7 @@ func (a *Archived) resend(ctx *fsm.Context, s Subscription) bool {
 	case len(waiting) > 0:
 		waiting[0].NextAt = ctx.Now
 		put(ctx, waiting[0])
-	case Backlog(ctx, s.ID) >= MaxWaiting:
+	case !makeRoom(ctx, &s):
 		return false
 	default:
 		l, _ := letters.Get(ctx, a.Letter)

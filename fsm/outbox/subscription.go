@@ -50,6 +50,8 @@ type Subscription struct {
 	Holder store.ID `cbor:"24,keyasint,omitempty" since:"7"`
 	// HolderLeft says that the holder still exists, but has lost access to the tenant.
 	HolderLeft bool `cbor:"25,keyasint,omitempty" since:"7"`
+	// HolderRole is set if the holder has access to the tenant only by that role on the platform.
+	HolderRole string `cbor:"26,keyasint,omitempty" since:"7"`
 }
 
 // SecretOverlap is how long a secret that was replaced signs beside the new one.

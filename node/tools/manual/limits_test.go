@@ -130,7 +130,7 @@ func consoleLimits(p *page) {
 func outgoingLimits(p *page) {
 	p.limits("Outgoing calls")
 	p.count("Webhook subscriptions of a user of a payment API", outbox.MaxSubscriptions)
-	p.count("Webhooks in the queue of one subscription; further events are dropped", outbox.MaxWaiting)
+	p.count("Webhooks in the queue of one subscription, without those that it collects while it is stopped; further events are dropped", outbox.MaxWaiting)
 	p.storeSpan("Time for which a mail stays queued", outbox.MailLife)
 	p.size("Size of a response that Coffer reads from another server", egress.MaxBody)
 	p.count("Witnesses that cosign checkpoints", checkpoint.MaxWitnesses)

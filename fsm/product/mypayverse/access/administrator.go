@@ -2,6 +2,8 @@ package access
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/outbox"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -46,4 +48,13 @@ func ActsForAdministrator(r store.Reader, who fsm.Actor, customer store.ID) bool
 func shareAdministrator(r store.Reader, customer, one, other store.ID) bool {
 	administrator := administratorBehind(r, customer, one)
 	return administrator != "" && administrator == administratorBehind(r, customer, other)
+}
+
+// TieWebhook is called when the actor has set a customer's webhook. An administrator who has no grant that could be revoked
+// holds the webhook only as long as the role.
+func TieWebhook(ctx *fsm.Context, customer store.ID) {
+	actor := store.ID(ctx.Actor.ID)
+	if IsAdmin(ctx, ctx.Actor) && !grants.Has(ctx, store.PairOf(actor, customer)) {
+		outbox.TieToRole(ctx, string(customer), actor, identity.Admin)
+	}
 }

@@ -39,3 +39,18 @@ func replaceKey(ctx *fsm.Context, c identity.NewKey) (Granted, error) {
 	grants.Put(ctx, g)
 	return Granted{Grant: g, Key: made}, nil
 }
+
+// endGrantsOfIssuedKeys deletes the grants of the keys that package identity revokes at a restore, whether it has done so yet or not.
+func endGrantsOfIssuedKeys(ctx *fsm.Context, _ fsm.Nothing) error {
+	var ended []Grant
+	for _, g := range grants.Scan(ctx, store.All{}, nil) {
+		k, _ := identity.FindKey(ctx, g.Holder)
+		if k.Exposure == identity.IssuedByStaff && identity.LimitsExposedKeys(ctx) {
+			ended = append(ended, g)
+		}
+	}
+	for _, g := range ended {
+		grants.Delete(ctx, store.PairOf(g.Holder, g.Customer))
+	}
+	return nil
+}

@@ -21,7 +21,7 @@ func Module() fsm.Module {
 		Commands: []fsm.Handler{
 			fsm.Handle(GrantAccess, grant), fsm.Handle(RevokeAccess, revoke), fsm.Handle(ReplaceKey, replaceKey), fsm.Handle(ClaimAccount, claimAccount),
 		},
-		Listens:    []fsm.Listener{fsm.ChecksSwitchedOn.Listen(markSeenKeys)},
+		Listens:    []fsm.Listener{fsm.ChecksSwitchedOn.Listen(markSeenKeys), fsm.StateRestored.Listen(endGrantsOfIssuedKeys)},
 		Invariants: []fsm.Invariant{{Name: "roles in customers belong to people or to their own keys", Check: grantsHeld}},
 	}
 }

@@ -98,6 +98,7 @@ func (c *Change) apply(ctx *fsm.Context, old Customer) (now Customer, err error)
 	audit(ctx, "customer.configure", p.ID, fsm.Text("fields", strings.Join(c.Fields, " ")))
 	if c.has(Webhook) {
 		_, err = outbox.Target(ctx, string(p.ID), outbox.Subscribe{Surface: identity.MyPayVerse, URL: p.Webhook, Secret: c.Secret})
+		access.TieWebhook(ctx, p.ID)
 	}
 	if err == nil {
 		_, err = hotwallet.Configure(ctx, string(p.ID), s)
