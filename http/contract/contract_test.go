@@ -123,7 +123,7 @@ var ofOldKeys = []string{
 	"POST /api/v1/user/deposit", "POST /api/v1/user/transfer", "POST /api/v1/user/payout",
 	"POST /tc/api/v1/direct-transfer", "POST /cn/api/v1/refunds", "POST /cn/api/v1/reversals",
 	"POST /pcs/api/v1/get-card-pan", "POST /pcs/api/v1/get-card-cvv", "POST /pcs/api/v1/get-card-expiry", "POST /pcs/api/v1/card-page-links",
-	"POST /pcs/api/v1/set-pin", "POST /pcs/api/v1/activate-card", "GET /pcs/api/v1/card-production",
+	"POST /pcs/api/v1/set-pin", "POST /pcs/api/v1/activate-card", "GET /pcs/api/v1/card-production", "POST /pcs/api/v1/update-card-account",
 }
 
 func needsAnOldKey(e *endpoint, a api.Answer) bool {

@@ -2,7 +2,6 @@ package client
 
 import (
 	"cmp"
-	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -58,8 +57,7 @@ func createApp(ctx *fsm.Context, c NewApp) (Created, error) {
 		return Created{}, err
 	}
 	ActsAsStaff(ctx, platform)
-	// A new app has no money, and its partner notices before paying in if staff have replaced the credential.
-	if slices.Contains(c.Credential.Scopes, network) || legacyApprovesNewApps(ctx) && canSpend(c.Credential.Scopes) {
+	if canSpend(c.Credential.Scopes) { // Its issuer could replace it, and a card's clearing is booked even without money.
 		if err := approveCredential(ctx, identity.WantedKey{Name: c.Name, Scopes: c.Credential.Scopes}); err != nil {
 			return Created{}, err
 		}

@@ -117,7 +117,7 @@ func TestRefusals(t *testing.T) {
 	bank.CheckRefusals(t, "client.", []bank.Refusal{
 		bank.AwaitingStaff(client.CreateCredential, func(*bank.App) identity.NewKey { return identity.NewKey{Scopes: []string{"reveal"}} }),
 		bank.AwaitingStaff(client.CreateApp, func(*bank.App) client.NewApp {
-			return client.NewApp{Credential: identity.NewKey{Scopes: []string{"network"}}}
+			return client.NewApp{Credential: identity.NewKey{Scopes: []string{"transfer"}}}
 		}),
 		bank.AwaitingStaff(client.ResetApp, ofPartner),
 		refusal(client.ResetApp, identity.ErrScopeMissing, asReader),

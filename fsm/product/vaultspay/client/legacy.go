@@ -13,10 +13,6 @@ import (
 // issued itself. Before version 7, that was so below guard level 6.
 func legacyCredentialActsAlone(r store.Reader) bool { return settings.WasBelowLevel(r, 6) }
 
-// legacyApprovesNewApps reports whether a new app needs an approver if its credential can spend, because that credential works
-// for the staff who have seen it. That was so before version 7.
-func legacyApprovesNewApps(ctx *fsm.Context) bool { return ctx.Version < 7 }
-
 // LegacySeenCredentials returns the credentials that staff may have seen, in a state that records no identity.Exposure yet. All
 // descend from one that staff have issued, and the state cannot tell who held that. Only the staff's own are left out: the first
 // credential, and those of the first app that cannot spend.

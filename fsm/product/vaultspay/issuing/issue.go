@@ -124,7 +124,7 @@ type NewAccount struct {
 func (in NewAccount) number() uint64 { return in.Subject.Card }
 
 // ChangeAccount has later payments of a card number come from another account of its holder.
-var ChangeAccount = command[NewAccount, Card]("change_account", funding.And(ErrStatus)...)
+var ChangeAccount = command[NewAccount, Card]("change_account", funding.And(ErrStatus, fsm.ErrApproverRequired)...)
 
 func changeAccount(ctx *fsm.Context, c *Card, in NewAccount) error {
 	c.Account = in.Account
@@ -137,5 +137,5 @@ func changeAccount(ctx *fsm.Context, c *Card, in NewAccount) error {
 		issue.save(ctx)
 		issue.audit(ctx, "card_account", fsm.Number("account", int64(in.Account)))
 	}
-	return nil
+	return c.approveAccess(ctx)
 }

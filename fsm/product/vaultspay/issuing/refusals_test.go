@@ -201,6 +201,10 @@ func seenKeyRefusals() []bank.Refusal {
 			card := i.active(issuing.Physical)
 			return issuing.NewPIN{Subject: it(card), PIN: i.card(card.Number).PIN}
 		}),
+		ofSeenKey(issuing.ChangeAccount, func(i *issuer) issuing.NewAccount {
+			card := i.active(issuing.Virtual)
+			return issuing.NewAccount{Subject: it(card), Account: i.Account(card.Holder, "AED").Number}
+		}),
 		ofSeenKey(issuing.ActivateCard, func(i *issuer) issuing.Activation { return i.Ship(i.ordered()) }),
 		ofSeenKey(issuing.RevealBatch, func(i *issuer) issuing.Batch { return issuing.Batch{Cards: []uint64{i.ordered().Number}} }),
 	}
