@@ -27,7 +27,9 @@ func (a *area) withdrawRoutes() []api.Route {
 			Summary: "Replace a signed payout by one with a higher fee", Rejections: treasury.SpeedUp.Rejects.And(wire.ErrTwoCustomers),
 			Description: "The fee rises by at least 12.5 % at the next look at the chain, if cap and coins allow it. The nonce stays, so only one of them can pay.",
 		}),
-		api.Post("/withdraw/cancel", a.cancel, api.Spec{Summary: "Cancel a payout", Rejections: treasury.Cancel.Rejects.And(wire.ErrTwoCustomers)}),
+		api.Post("/withdraw/cancel", a.cancel, api.Spec{
+			Summary: "Cancel a payout", Rejections: treasury.Cancel.Rejects.And(wire.ErrTwoCustomers), Unknown: api.AcceptUnknown,
+		}),
 	}
 }
 
