@@ -29,6 +29,8 @@ func secondEmployee(ctx *fsm.Context, act fsm.Danger) error {
 	}
 	earlier, isAsked := w.findEarlier(ctx)
 	switch {
+	case !isAsked && act.Command == identity.AllowKeyUse.Name && w.countAlike(ctx) >= identity.MaxPendingUses:
+		return fsm.ErrApproverRequired.With(fsm.Number("max", identity.MaxPendingUses))
 	case !isAsked:
 	case act.Command == identity.AllowKeyUse.Name: // It never becomes stale, though each attempt encrypts its payee anew.
 		return earlier.pending()
@@ -75,6 +77,16 @@ func (w *Wish) findEarlier(ctx *fsm.Context) (Wish, bool) {
 		}
 	}
 	return Wish{}, false
+}
+
+// countAlike returns how many pending requests for the same command the author has made.
+func (w *Wish) countAlike(ctx *fsm.Context) (count int) {
+	for _, other := range In(ctx, w.Tenant, Waiting, nil) {
+		if other.AskedBy == w.AskedBy && other.Act.Command == w.Act.Command && other.ExpiresAt > ctx.Now {
+			count++
+		}
+	}
+	return count
 }
 
 // pending tells the author of a request that it waits, and gives its id.

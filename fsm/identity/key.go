@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -89,7 +90,7 @@ func TenantOfKey(r store.Reader, id store.ID) string {
 }
 
 // KeyTables are all that TenantOfKey, Within and AuthorizeKey read.
-func KeyTables() []store.Shape { return []store.Shape{keys, tenants, users} }
+func KeyTables() []store.Shape { return []store.Shape{keys, tenants, users, settings.ValueTable()} }
 
 // AuthorizeKey returns the key behind an actor if it holds and has a scope.
 func AuthorizeKey(r store.Reader, who fsm.Actor, scope string, now store.Time) (Key, error) {

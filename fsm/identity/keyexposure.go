@@ -84,7 +84,10 @@ func ReplaceKey(ctx *fsm.Context, holder fsm.Actor, c NewKey) (Key, error) {
 	if err != nil {
 		return Key{}, err
 	}
-	c.Name, c.Scopes, c.ExpiresAt = cmp.Or(c.Name, old.Name), old.Scopes, old.ExpiresAt
+	c.Scopes, c.ExpiresAt = old.Scopes, old.ExpiresAt
+	if !legacyDropsNameOfKey(ctx) {
+		c.Name = cmp.Or(c.Name, old.Name)
+	}
 	made, err := AddKey(ctx, c, Key{Tenant: old.Tenant})
 	if err != nil {
 		return Key{}, err

@@ -13,6 +13,10 @@ import (
 // the key's holder then sends the request again. So a refusal still means that no money has moved, which is what a program
 // assumes that knows nothing of approvals.
 
+// MaxPendingUses is how many requests of one key may wait for an approver. A further one is refused without being stored, and
+// its fsm.ErrApproverRequired has the detail "max" instead of "approvalId".
+const MaxPendingUses = 100
+
 // KeyUse is the input of AllowKeyUse.
 type KeyUse struct {
 	Purpose      string     `cbor:"1,keyasint"`           // begins with a verb, as in "order a payout"

@@ -11,6 +11,9 @@ import (
 // itself. That was so before version 7.
 func legacyChecksEveryKeyFirst(ctx *fsm.Context) bool { return ctx.Version < 7 }
 
+// legacyDropsNameOfKey reports whether a replacement that is given no name has none. That was so before version 7.
+func legacyDropsNameOfKey(ctx *fsm.Context) bool { return ctx.Version < 7 }
+
 // LegacySeenQashKeys returns the keys of Qash's partners that staff may have seen, in a state that records no Exposure yet.
 // These are all but the results of ReplaceOwnKey, which were made at the very time at which another key was revoked. No two
 // commands have the same time.

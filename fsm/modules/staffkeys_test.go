@@ -1,6 +1,8 @@
 package modules_test
 
 import (
+	"fmt"
+	"slices"
 	"testing"
 
 	"coffer/fsm"
@@ -11,6 +13,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/modules"
+	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	"coffer/fsm/product/mypayverse/access"
 	"coffer/fsm/product/mypayverse/treasury"
@@ -294,12 +297,94 @@ func TestStaffResetAnAppWhoseCredentialSomebodyElseHasReplaced(t *testing.T) {
 	_ = fsmtest.Rejects(b.Machine, transfer.AddContact, transfer.Contact{IBAN: "hash"}, identity.ErrInvalidKey)
 }
 
-func TestANewAppNeedsAnApproverOnlyInVersion6(t *testing.T) {
-	b := bank.New(t, fsmtest.Options{Version: 6})
+func TestANewAppThatCanSpendNeedsAnApprover(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{})
 	b.NewApp()
 	b.EnterProduction()
-	app := client.NewApp{Name: "Partner", Credential: identity.NewKey{Scopes: []string{"transfer"}, Hash: "new"}}
-	bank.Pending(b, client.CreateApp, app)
-	b.FinalizeUpgrade()
+	app := client.NewApp{Name: "Partner", Credential: identity.NewKey{Scopes: []string{"issuing"}, Hash: "new"}}
+	bank.By(b, bank.CardStaff, approval.ApproveWish, bank.Pending(b, client.CreateApp, app))
 	b.Equal(fsmtest.Must(b.Machine, client.CreateApp, app).Credential.Key.Exposure, identity.IssuedByStaff)
+}
+
+func TestOnlySoManyRequestsOfAnOldKeyWait(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{Version: 6})
+	p := b.NewPartner().OnBankRail()
+	p.Book(payment.Funded, 1000, "in")
+	p.Deposit(p.Pesos, 1000)
+	b.GoLiveWithOldKeys()
+	order := func(n int) payment.Order { return bank.Payout(ledger.Amount(100+n), fmt.Sprint("rent ", n)) }
+	auditLength := func() (length uint64) {
+		b.Read(func(v *store.View) { length, _ = fsm.AuditLength(v) })
+		return length
+	}
+	first := bank.Pending(b, payment.OrderPayout, order(0))
+	for n := 1; n < identity.MaxPendingUses; n++ {
+		bank.Pending(b, payment.OrderPayout, order(n))
+	}
+	before, extra := auditLength(), order(identity.MaxPendingUses)
+	b.Equal(bank.Pending(b, payment.OrderPayout, extra).ID, store.ID(""))
+	b.Equal([]any{auditLength(), b.Balance(p.Pesos)}, []any{before, ledger.Amount(1000)})
+	b.Equal(bank.Pending(b, payment.OrderPayout, order(0)), first)
+
+	bank.By(b, bank.Ben, approval.ApproveWish, first)
+	b.Equal(bank.Pending(b, payment.OrderPayout, extra).ID != "", true)
+}
+
+func TestARestoreEndsTheGrantOfAKeyThatItRevokes(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{})
+	firm := b.NewFirm(true)
+	fsmtest.Must(b.Machine, access.GrantAccess, firm.NewKey(access.Payer))
+	issued := fsmtest.Must(b.Machine, access.GrantAccess, firm.NewKey(access.Viewer)).Key
+	own := bank.By(b, issued.Actor(), access.ReplaceKey, identity.NewKey{Prefix: "mpv", Hash: "own"})
+	b.EnterProduction()
+	b.AsNode(func() { fsmtest.Must(b.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2}) })
+	b.Read(func(v *store.View) { b.Equal(access.Grants(v, firm.ID), []access.Grant{own.Grant}) })
+}
+
+func TestAnApprovalForACardHoldsOnlyForTheAccountThatItShows(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{Version: 6})
+	app := b.NewApp()
+	holder := b.VerifiedHolder("Lina").Number
+	small, large := app.Account(holder, "AED").Number, app.Account(holder, "AED").Number
+	b.GoLiveWithOldKeys()
+	b.As(app.Second)
+	card := issuing.Subject{Card: b.IssueCard(holder, small, issuing.Virtual).Number}
+	look, move := issuing.Look{Subject: card, At: issuing.ItsPAN}, issuing.NewAccount{Subject: card, Account: large}
+	bank.By(b, bank.CardStaff, approval.ApproveWish, bank.Pending(b, issuing.RevealCard, look))
+	request := bank.Pending(b, issuing.ChangeAccount, move)
+	b.Equal(fsmtest.Must(b.Machine, issuing.RevealCard, look).Account, small)
+	bank.By(b, bank.CardStaff, approval.ApproveWish, request)
+	b.Equal(fsmtest.Must(b.Machine, issuing.ChangeAccount, move).Account, large)
+}
+
+func TestAReplacementInheritsTheNameOnlyFromVersion7(t *testing.T) {
+	for version, want := range map[uint32]string{6: "", 7: "server"} {
+		b := bank.New(t, fsmtest.Options{Version: version})
+		named := bank.By(b, b.NewPartner().Server, identity.ReplaceOwnKey, identity.NewKey{Prefix: "key", Name: "server", Hash: "named"})
+		b.Equal(bank.By(b, named.Actor(), identity.ReplaceOwnKey, identity.NewKey{Prefix: "key", Hash: "next"}).Name, want)
+	}
+}
+
+func TestTheTablesOfKeysIncludeTheSettingsThatLimitThem(t *testing.T) {
+	if !slices.Contains(identity.KeyTables(), settings.ValueTable()) {
+		t.Error("a view that is kept for keys would miss the end of a sandbox")
+	}
+}
+
+func TestAWebhookStopsWhenTheAdministratorWhoSetItLosesTheRole(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{})
+	firm := b.NewFirm(true)
+	admin := b.Actor
+	owner, _ := firm.Hires("olga", access.Owner)
+	change := treasury.Change{Fields: []string{treasury.Webhook}, Profile: treasury.Profile{ID: firm.ID, Webhook: "sealed"}, Secret: "sealed"}
+	isStopped := func() (stopped bool) {
+		b.Read(func(v *store.View) { stopped = outbox.OfTenant(v, string(firm.ID))[0].Stopped(v, b.Clock) })
+		return stopped
+	}
+	bank.By(b, admin, treasury.Configure, change)
+	b.Equal(isStopped(), false)
+	bank.By(b, bank.Root, identity.RevokeRole, identity.RoleChange{Subject: identity.Subject{Tenant: identity.MyPayVerse, User: store.ID(admin.ID)}, Role: identity.Admin})
+	b.Equal(isStopped(), true)
+	bank.By(b, owner, treasury.Configure, change)
+	b.Equal(isStopped(), false)
 }

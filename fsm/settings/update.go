@@ -32,6 +32,9 @@ var (
 	history = store.NewJournal[Changed]("settings.history")
 )
 
+// ValueTable is the table that holds the values in force. It is written only when one of them changes.
+func ValueTable() store.Shape { return values }
+
 // Change is one value to set, or to take back.
 type Change struct {
 	Name  string `cbor:"1,keyasint"`

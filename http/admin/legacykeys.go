@@ -24,7 +24,7 @@ type keyedAPI struct {
 
 var keyedAPIs = []keyedAPI{
 	{identity.Qash, "Qash", "POST /api/v1/partner/key/replace", "payouts, deposits and transfers"},
-	{identity.VaultsPay, "VaultsPay", "POST /as/api/v1/replace-credential", "transfers, card data, PINs, card activations, refunds, reversals and new credentials"},
+	{identity.VaultsPay, "VaultsPay", "POST /as/api/v1/replace-credential", "transfers, card data, PINs, card activations, changes of a card's account, refunds, reversals and new credentials"},
 	{identity.MyPayVerse, "MyPayVerse", "POST /api/v1/customers/key/replace", "payouts"},
 }
 
@@ -43,14 +43,22 @@ func (u upgrade) seenKeys() (notices []Notice) {
 		text := fmt.Sprintf("Staff may have seen %s of %s: %s. With such a key, %s need an approver until its holder replaces it with %s.",
 			english.Plural(len(seen), "key", ""), api.title, nameKeys(u.view, seen), api.acts, api.route)
 		role := approval.ApproverRoles[api.name]
-		if role == "" || countHolders(u.view, identity.AEVION, role) > 0 {
+		if role == "" || hasApprover(u.view, role) {
 			notices = append(notices, attention(true, name, text)...)
 			continue
 		}
 		notices = append(notices, u.lockout(name, text+" Nobody could approve them.",
-			u.withServingProgram("Invite somebody with coffer user invite EMAIL --role "+role+"."))...)
+			u.withServingProgram("Invite somebody with coffer user invite EMAIL --role "+role+", and have them accept the invitation."))...)
 	}
 	return notices
+}
+
+// hasApprover reports whether somebody who can sign in has a role. An invitation does not count until it is accepted.
+func hasApprover(r store.Reader, role string) bool {
+	return slices.ContainsFunc(staffOf(r, identity.AEVION), func(user identity.User) bool {
+		credential, isLocal := identity.CredentialOf(r, user)
+		return (!isLocal || credential.Hash != "") && slices.Contains(identity.RolesOf(r, user), role)
+	})
 }
 
 // seenKeyQueues returns a Queue for each API with keys that need an approver until they are replaced.

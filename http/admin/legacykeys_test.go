@@ -30,3 +30,14 @@ func TestTheStatusListsAKeyThatStaffMayHaveSeenUntilItIsReplaced(t *testing.T) {
 	bank.By(b, key, identity.ReplaceOwnKey, identity.NewKey{Prefix: "key", Hash: "own"})
 	b.Read(func(v *store.View) { b.Equal(len(seenKeyQueues(v, b.Clock)), 0) })
 }
+
+func TestAnOpenInvitationDoesNotClearTheObstacleOfOldKeys(t *testing.T) {
+	b := beganAt(t, 6)
+	b.NewPartner()
+	account := bank.By(b, bank.Root, identity.OpenAccount, identity.Invitee{
+		Tenant: identity.AEVION, User: identity.Register{Email: "quinn@example.org"}, Role: identity.QashOperator,
+	})
+	bank.By(b, bank.Root, identity.Invite, identity.RoleChange{Subject: identity.Subject{Tenant: identity.AEVION, User: account.ID}, Role: identity.QashOperator})
+	goLive(b)
+	wantNotice(b, planOf(b), "qash-keys", isObstacle, "accept the invitation")
+}

@@ -3,8 +3,10 @@ package wire
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 
+	"coffer/fsm"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 )
@@ -29,6 +31,9 @@ type envelope struct{ api.ProblemDetails }
 
 // Problem fills the parts of a text in angle brackets with the fields of their names.
 func (envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
+	if p.Code == fsm.ErrApproverRequired.Code && slices.ContainsFunc(p.Fields, func(f api.Field) bool { return f.Name == "max" }) {
+		answer.Code = "Replace this key pair with POST /api/v1/partner/key/replace, because <max> of its requests already wait for the operator"
+	}
 	var parts []string
 	for _, f := range p.Fields {
 		parts = append(parts, "<"+f.Name+">", strings.ToValidUTF8(fmt.Sprint(f.Value), "?"))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -67,6 +68,10 @@ func (envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
 	if p.Code == fsm.ErrApproverRequired.Code {
 		out.Message = "The request is pending until a member of the operator's staff approves it in the console. " +
 			"The approval carries out a bank entry, a credit limit or the decision of a dispute. Send any other request again after it."
+		if i := slices.IndexFunc(p.Fields, func(f api.Field) bool { return f.Name == "max" }); i >= 0 {
+			out.Message = "This request was not passed on to the operator's staff. Replace the credential with POST /as/api/v1/replace-credential."
+			out.Errors = []entry{{"clientId", fmt.Sprintf("already has the maximum of %v pending requests", p.Fields[i].Value)}}
+		}
 	}
 	dst, _ = binding.AppendJSON(dst, out) // valid text always encodes
 	return dst
