@@ -202,6 +202,13 @@ func (c *checkup) examineBackups(ctx context.Context, r *findings.Report, next *
 	if next.Backups.Dir != n.config.Backups.Dir && next.Backups.Dir != "" {
 		r.Add(findings.Backups, "After a restart, the node's scheduled backups would fail: %s.", n.backups.CheckDir(next.Backups.Dir))
 	}
+	if plain := n.backups.PlainBackups(); len(plain) > 0 {
+		r.Todo = append(r.Todo, admin.Todo{
+			Name: "plain-backups", Manual: "docs/operate/backups.md",
+			Text: fmt.Sprintf("%s on node %s has unencrypted backups, which anybody with the files can read: %d, such as %s. Delete them once you no longer need them.",
+				n.config.Backups.Dir, n.dir.Identity.NodeID, len(plain), plain[0]),
+		})
+	}
 	if n.config.Offsite.URL == "" {
 		if n.backups.OmitsArchive() {
 			r.Todo = append(r.Todo, admin.Todo{

@@ -89,6 +89,8 @@ type Config struct {
 	IsBackupRateGiven bool `kong:"-"`
 	// Clock decides every date and expiry (see package clock), and peers compare theirs with it; time.Now when nil.
 	Clock func() time.Time `kong:"-"`
+	// IsArchiveDirFlag says that ArchiveDir is from the command line, and not from a variable.
+	IsArchiveDirFlag bool `kong:"-"`
 	// ArchiveDisk takes the place of the disk of ArchiveDir, unless it is nil. Tests give one that hangs.
 	ArchiveDisk *store.ArchiveDisk `kong:"-"`
 	// PasswordCost is what a new hash takes; secret.DefaultCost when zero. Tests lower it.

@@ -47,7 +47,7 @@ func (n *Node) wireAlarms() {
 // share one ArchiveDisk and its limits.
 func (n *Node) wireArchive() {
 	n.archive = archiver.NewService(archiver.Config{
-		Disk:     cmp.Or(n.config.ArchiveDisk, store.NewArchiveDisk(datadir.ArchiveDirOf(n.dir.Path, n.config.ArchiveDir))),
+		Disk:     cmp.Or(n.config.ArchiveDisk, store.NewArchiveDisk(datadir.ArchiveDirOf(n.dir.Path, n.config.ArchiveDir, n.config.IsArchiveDirFlag))),
 		Owner:    n.dir.Identity.ClusterID + "-" + n.dir.Identity.NodeID,
 		Salts:    n.salts,
 		Latest:   n.db.Latest,

@@ -25,7 +25,7 @@ func (c *Config) checkSetupMode(usual, variable string) error {
 	switch {
 	case c.SetupDir == "":
 	case usual == settings.Development:
-		return errors.New("coffer dev does not run on a configuration of coffer setup, which is for production. Start that node with coffer serve. " + adviceOnTests)
+		return errors.New("coffer dev does not run on a configuration of coffer setup, which is for production. " + adviceOnTests)
 	case c.Mode == settings.Development:
 		return errors.New(variable + " is development, but a configuration of coffer setup is for production. Unset that variable. " + adviceOnTests)
 	}

@@ -198,7 +198,7 @@ func (r *Review) findLacks(c *Config, hasKeys bool) {
 	if strings.Contains(c.ArchiveDir, "://") {
 		lacks(true, "no history can be archived or read: COFFER_ARCHIVE_DIR is a URL, but must be the path of a directory on this machine")
 	} else if c.ArchiveDir != "" {
-		err := store.NewArchiveDisk(c.ArchiveDir).CheckDir(context.Background())
+		err := store.NewArchiveDisk(datadir.ArchiveDirOf(c.DataDir, c.ArchiveDir, c.IsArchiveDirFlag)).CheckDir(context.Background())
 		lacks(err != nil, "no history can be archived or read until the directory of COFFER_ARCHIVE_DIR exists: %v", err)
 	}
 	r.Lacks = append(r.Lacks, surfacesOff(c.missingSecrets(), settings.Surfaces.Parse(c.Environment[settings.Surfaces.Name]))...)

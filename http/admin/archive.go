@@ -10,7 +10,9 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/audit/archive"
+	"coffer/fsm/ledger"
 	"coffer/http/api"
+	"coffer/ledgerchain"
 	"coffer/store"
 )
 
@@ -78,6 +80,9 @@ func (a *area) archiveFiles(c *api.Call, _ api.Empty) (out Archive, err error) {
 	out.Dir = a.Archiver.Dir
 	err = c.Read(func(v *store.View) error {
 		out.Border, out.Why = archive.Border(v)
+		if seal, exists := ledger.LatestSeal(v); exists && out.Border == seal.Size && ledgerchain.Size(v) <= seal.Size+1 { // No seal covers itself.
+			out.Why = "All entries are sealed and in closed periods. The newest ones stay in state.db until later ones fill their unit of 256 rows."
+		}
 		for _, l := range archive.OpenLedgers(v) {
 			out.Open = append(out.Open, OpenLedger{l.Name, l.Entry, l.Day.String()})
 		}

@@ -33,6 +33,7 @@ type KeyVersion struct {
 // KeyVersions lists them.
 type KeyVersions struct {
 	Versions []KeyVersion `json:"versions"`
+	Newest   string       `json:"newest,omitempty" doc:"The fingerprint of the key that a rotation on this node would put in use"`
 }
 
 func (a *area) versionOf(v identity.KeyVersion) KeyVersion {
@@ -40,7 +41,7 @@ func (a *area) versionOf(v identity.KeyVersion) KeyVersion {
 }
 
 func (a *area) keys(c *api.Call, _ api.Empty) (out KeyVersions, err error) {
-	out.Versions = []KeyVersion{}
+	out.Versions, out.Newest = []KeyVersion{}, a.Personal.Given.Newest()
 	err = c.Read(func(v *store.View) error {
 		for _, version := range identity.KeyVersions(v) {
 			out.Versions = append(out.Versions, a.versionOf(version))

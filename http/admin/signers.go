@@ -108,6 +108,15 @@ func (a *area) beginOrigin(c *api.Call, in NewOrigin) (Signer, error) {
 		return Signer{}, err
 	}
 	beginning := checkpoint.Beginning{Keys: keys}
+	if a.Status().Rehearsal {
+		err := c.Read(func(v *store.View) error {
+			beginning.IsTest = !legacyOriginHasNoTag(v)
+			return nil
+		})
+		if err != nil {
+			return Signer{}, err
+		}
+	}
 	for _, line := range in.Last {
 		beginning.Last += line + "\n"
 	}

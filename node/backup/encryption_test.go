@@ -3,6 +3,7 @@ package backup
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -329,5 +330,21 @@ func TestABackupThatTheNodeCannotReadKeepsTheCopiesOfItsTime(t *testing.T) {
 		if got := retired.sharesKeyWith(labelledFile{finished: replaced.Add(later), isUnreadable: true}); got != want {
 			t.Errorf("a backup that was finished %v later keeps the copy under a retired key: %t", later, got)
 		}
+	}
+}
+
+func TestPlainBackupsAreNamedOnlyOnceTheNodeEncryptsItsOwn(t *testing.T) {
+	for version, want := range map[uint32]string{6: "", 7: "old.coffer"} {
+		t.Run(fmt.Sprint(version), func(t *testing.T) {
+			s := newSite(t, version)
+			s.pass(0)
+			var plain bytes.Buffer
+			_, err := s.host.copyState(s.Context(), &plain, envelope.Seal{})
+			s.Equal(err, nil)
+			for _, name := range []string{"old.coffer", "notes.txt"} {
+				s.Equal(os.WriteFile(filepath.Join(s.host.Plan.Dir, name), plain.Bytes(), 0o600), nil)
+			}
+			s.Equal(strings.Join(s.host.PlainBackups(), " "), want)
+		})
 	}
 }

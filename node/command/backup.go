@@ -210,7 +210,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	report, err := offline.RestoreBackup(ctx, offline.RestoreFlags{
 		DataDir: b.DataDir, File: b.File, Secrets: keys.Secrets, Salt: salt, SameCluster: b.SameCluster, Epoch: b.Epoch, Rehearsal: b.Rehearsal,
 		Advertise: b.Advertise, ArchiveDir: b.ArchiveDir, Terminal: os.Stderr, Lookup: os.LookupEnv, DataKeys: keys.Data,
-		BackupDir: os.Getenv(backupDirVariable),
+		BackupDir: os.Getenv(backupDirVariable), KeepsOwnArchive: b.keepsOwnArchive(from),
 	})
 	if err != nil {
 		return err
@@ -226,7 +226,9 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	if report.WithoutArchives {
 		visible.Eprintln("  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal (an entry that records all balances).")
 	}
-	if report.ArchiveDir != "" && b.ArchiveDir == "" {
+	if report.ArchiveDir != "" && b.keepsOwnArchive(from) {
+		visible.Eprintf("  The test node reads its archive from %s.\n", report.ArchiveDir)
+	} else if report.ArchiveDir != "" && b.ArchiveDir == "" {
 		visible.Eprintf("  The node reads its archive from %s. Before you add nodes, move those files to a directory that all nodes share, and set COFFER_ARCHIVE_DIR.\n", report.ArchiveDir)
 	}
 	if report.MissingDataKey != "" {
@@ -240,6 +242,11 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 		printSteps(os.Stderr, b.stepsAfterRestore(from))
 	}
 	return b.printReport(os.Stdout, report)
+}
+
+// keepsOwnArchive reports whether this is a test whose archive belongs into its data directory. COFFER_ARCHIVE_DIR names production's.
+func (b *backupRestoreCommand) keepsOwnArchive(from *sources) bool {
+	return b.Rehearsal && !from.isFlag("--archive-dir")
 }
 
 type backupKeyCommand struct {

@@ -36,10 +36,14 @@ func (keysListCommand) Run(ctx context.Context, k *keysCommand) error {
 	return k.sayNeeds(ctx, 0)
 }
 
-type keysRotateCommand struct{}
+type keysRotateCommand struct {
+	Recovery string `name:"recovery" placeholder:"DIR" help:"Save the new key in this recovery folder first. A node of coffer setup needs this flag."`
+}
 
 func (keysRotateCommand) Help() string {
-	return `The command refuses while a node lacks the new key or does not respond. The cluster then encrypts the keys of personal data and the
+	return `New backups open only with the new key, so a node of coffer setup needs --recovery, unless it was restored from a recovery folder that had the key.
+
+The command refuses while a node lacks the new key or does not respond. The cluster then encrypts the keys of personal data and the
 copies of bank connections anew, and each node with a backup directory makes a backup. It carries on if you interrupt the command, or if
 that work takes longer than the command waits, and coffer keys list shows what is left. The whole procedure is in docs/operate/keys.md.`
 }
@@ -47,11 +51,14 @@ that work takes longer than the command waits, and coffer keys list shows what i
 // rotationPatience is how long a rotation waits for copies, backups and the offsite store before it says what is left.
 const rotationPatience = 20 * time.Second
 
-func (keysRotateCommand) Run(ctx context.Context, k *keysCommand) error {
+func (r keysRotateCommand) Run(ctx context.Context, k *keysCommand) error {
+	if err := r.prepare(ctx, k); err != nil {
+		return err
+	}
 	if err := operator.RotateKeys(ctx, k.DataDir, os.Stdout); err != nil {
 		return err
 	}
-	visible.Eprintln("A restore needs the new key from now on. If the recovery folder lacks it, run: coffer keys save RECOVERY")
+	visible.Eprintln("A restore needs the new key from now on. Put it into every other copy of your keys. For a recovery folder, run: coffer keys save RECOVERY")
 	return k.sayNeeds(ctx, rotationPatience)
 }
 
@@ -77,6 +84,8 @@ func (k *keysCommand) sayNeeds(ctx context.Context, patience time.Duration) erro
 		case slices.Contains(said, v.Fingerprint):
 		case len(needs.Of(v.Fingerprint)) > 0:
 			visible.Eprintf("So keep the retired key %s for now. To see whether it is still needed, run coffer keys list.\n", v.Fingerprint)
+		case v.Given && isGoneFromOwnFile(v.Fingerprint, needs.InUse):
+			visible.Eprintf("The retired key %s is gone from this node's key file. Restart the node, so that it forgets the key.\n", v.Fingerprint)
 		case v.Given:
 			visible.Eprintf("Nothing current needs the retired key %s. %s Once you can do without those, run: coffer keys destroy %[1]s\n",
 				v.Fingerprint, whatNeeds(v.Fingerprint, all.Versions))

@@ -35,6 +35,12 @@ func ownKeyFile() (*keystore.KeyFile, error) {
 	return nil, exit.Usage{Err: errors.New("COFFER_DATA_KEY_FILE is not set: give the node's configuration with --config FILE")}
 }
 
+// isGoneFromOwnFile reports whether this configuration's key file has the key in use, and lacks a retired one.
+func isGoneFromOwnFile(retired, inUse string) bool {
+	own, err := ownKeyFile()
+	return err == nil && slices.Contains(own.Fingerprints(), inUse) && !slices.Contains(own.Fingerprints(), retired)
+}
+
 // recoveryKeyFile reads the data keys of a recovery folder.
 func recoveryKeyFile(folder string) (*keystore.KeyFile, error) {
 	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
@@ -89,7 +95,11 @@ func (keysAddCommand) Run(ctx context.Context, k *keysCommand) error {
 		return err
 	}
 	if position == 0 {
-		if _, err := file.Add(); err != nil {
+		fingerprint, err := file.Add()
+		if err != nil {
+			return err
+		}
+		if err := markUnsaved(fingerprint); err != nil {
 			return err
 		}
 		if err := file.Write(ctx); err != nil {
@@ -97,10 +107,13 @@ func (keysAddCommand) Run(ctx context.Context, k *keysCommand) error {
 		}
 	}
 	visible.Printf("%s has the new data key %s, which is not in use yet.\n", file.Path, file.Fingerprints()[0])
+	rotation := "Save the file with your other secrets, and put the key in use:\n  coffer keys rotate"
+	if k.isOfSetup() {
+		rotation = "Save the key in the recovery folder, and put it in use:\n  coffer keys rotate --recovery RECOVERY"
+	}
 	printSteps(os.Stderr, []string{
-		"Put the key into each copy of the recovery folder:\n  coffer keys save RECOVERY",
 		"Copy " + file.Path + " to every other node and standby, and restart all nodes in turn.",
-		"Put the key in use:\n  coffer keys rotate",
+		rotation,
 	})
 	return nil
 }
@@ -110,6 +123,11 @@ type keysSaveCommand struct {
 }
 
 func (s *keysSaveCommand) Run(ctx context.Context, k *keysCommand) error {
+	return k.save(ctx, s.Recovery)
+}
+
+// save puts the keys of this node's file into a recovery folder.
+func (k *keysCommand) save(ctx context.Context, folder string) error {
 	own, err := ownKeyFile()
 	if err != nil {
 		return err
@@ -118,7 +136,7 @@ func (s *keysSaveCommand) Run(ctx context.Context, k *keysCommand) error {
 	if err != nil {
 		return err
 	}
-	saved, err := recoveryKeyFile(s.Recovery)
+	saved, err := recoveryKeyFile(folder)
 	if err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"strings"
 	"sync"
 	"time"
@@ -261,7 +262,11 @@ func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources
 	if err != nil {
 		return exit.Usage{Err: err}
 	}
-	f.OffsiteFlags, err = replayFlags(b.File, b.SaltFile, b.ArchiveDir, b.RetryTimeout)
+	archiveDir := b.ArchiveDir
+	if archiveDir != "" && b.keepsOwnArchive(from) {
+		archiveDir = filepath.Join(b.DataDir, datadir.RestoredArchiveDir)
+	}
+	f.OffsiteFlags, err = replayFlags(b.File, b.SaltFile, archiveDir, b.RetryTimeout)
 	if err != nil {
 		return err
 	}

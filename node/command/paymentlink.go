@@ -186,5 +186,13 @@ func (r *linkResendCommand) Run(ctx context.Context, p *paymentCommand, bank ban
 	if err != nil {
 		return err
 	}
-	return sayUnless(p.operator().ResendBatch(ctx, string(tenant), r.Number), "batch %d will be sent again as soon as the bank connection runs\n", r.Number)
+	status, err := p.operator().Status(ctx)
+	if err != nil {
+		return err
+	}
+	err = p.operator().ResendBatch(ctx, string(tenant), r.Number)
+	if status.Rehearsal {
+		return sayUnless(err, "batch %d is marked to be sent again, but this node is a test restore and sends nothing\n", r.Number)
+	}
+	return sayUnless(err, "batch %d will be sent again as soon as the bank connection runs\n", r.Number)
 }

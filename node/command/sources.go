@@ -136,6 +136,12 @@ func (s *sources) isGiven(flag string) bool {
 	return !isAbsent || slices.ContainsFunc(names, func(name string) bool { return os.Getenv(name) != "" })
 }
 
+// isFlag reports whether a flag of the running command is on the command line.
+func (s *sources) isFlag(flag string) bool {
+	_, isAbsent := s.flags[flag]
+	return !isAbsent
+}
+
 // complete finishes the configuration of a starting node. An unknown variable is only a warning. It is also listed when
 // the configuration is invalid, because a misspelt name may be the cause.
 func (s *sources) complete(c *node.Config, mode string) error {
@@ -143,6 +149,7 @@ func (s *sources) complete(c *node.Config, mode string) error {
 	c.Reread = s.rereader(mode).read
 	c.Exit = s.exit
 	c.IsBackupRateGiven = s.isGiven("--backup-rate")
+	c.IsArchiveDirFlag = s.isFlag("--archive-dir")
 	err := c.Complete(mode, os.LookupEnv)
 	if _, wrong := errors.AsType[exit.Usage](err); wrong {
 		return exit.Usage{Err: visible.ErrorOfLines(append(s.locate(strings.Split(err.Error(), "\n")...), s.unknown...)...)}

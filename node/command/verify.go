@@ -67,14 +67,14 @@ type verifyNodeCommand struct {
 	quick bool // it is coffer check, which needs no archive
 }
 
-func (v *verifyNodeCommand) Run(ctx context.Context) error {
+func (v *verifyNodeCommand) Run(ctx context.Context, from *sources) error {
 	policy, err := v.policy()
 	if err != nil {
 		return err
 	}
 	node.CollectLess()
 	code, err := offline.VerifyCommand(ctx, offline.VerifyFlags{
-		DataDir: v.DataDir, SaltFile: v.SaltFile, Archive: offline.Archive{Dir: datadir.ArchiveDirOf(v.DataDir, v.ArchiveDir), Optional: v.quick}, Policy: policy,
+		DataDir: v.DataDir, SaltFile: v.SaltFile, Archive: offline.Archive{Dir: datadir.ArchiveDirOf(v.DataDir, v.ArchiveDir, from.isFlag("--archive-dir")), Optional: v.quick}, Policy: policy,
 		Only: v.Only, JSON: v.JSON, Verbose: v.Verbose, Out: os.Stdout, Progress: os.Stderr,
 	}, os.LookupEnv)
 	if err != nil || code != 0 {
@@ -88,9 +88,9 @@ type checkCommand struct {
 	JSON    bool   `name:"json" help:"Print the report as JSON."`
 }
 
-func (c *checkCommand) Run(ctx context.Context) error {
+func (c *checkCommand) Run(ctx context.Context, from *sources) error {
 	v := verifyNodeCommand{DataDir: c.DataDir, Only: offline.QuickChecks(), JSON: c.JSON, quick: true}
-	return v.Run(ctx)
+	return v.Run(ctx, from)
 }
 
 type compactCommand struct {

@@ -19,12 +19,17 @@ const BackupCheckDir = "backup-check"
 const RestoredArchiveDir = "restored-archive"
 
 // ArchiveDirOf returns the archive directory of a node: the configured one, or else one that its restore has made.
-func ArchiveDirOf(dataDir, configured string) string {
+// A test restore prefers its own to that of a variable, which may be production's, but not to that of a flag.
+func ArchiveDirOf(dataDir, configured string, isFlag bool) string {
 	restored := filepath.Join(dataDir, RestoredArchiveDir)
-	if configured != "" || isMissing(restored) {
+	if isMissing(restored) {
 		return configured
 	}
-	return restored
+	id, err := ReadIdentity(dataDir)
+	if configured == "" || !isFlag && err == nil && IsRehearsal(id.ClusterID) {
+		return restored
+	}
+	return configured
 }
 
 // RepairDir is where a repair or a recovery builds a state.

@@ -124,6 +124,10 @@ func (f *RestoreFlags) restoreArchive(ctx context.Context, a *archiveCopies, r *
 	if len(a.byName) == 0 {
 		return nil
 	}
+	var fallback string
+	if f.KeepsOwnArchive {
+		fallback, f.ArchiveDir = f.ArchiveDir, ""
+	}
 	dir := cmp.Or(f.ArchiveDir, filepath.Join(f.DataDir, datadir.RestoredArchiveDir))
 	mayFill, err := f.openArchiveDir(dir)
 	if err != nil || !mayFill {
@@ -131,20 +135,25 @@ func (f *RestoreFlags) restoreArchive(ctx context.Context, a *archiveCopies, r *
 	}
 	disk := store.NewArchiveDisk(dir)
 	for _, file := range a.files {
-		if len(a.byName[file.Name()]) == 0 || isPresent(ctx, disk, file) {
+		var err error
+		switch {
+		case isPresent(ctx, disk, file):
 			continue
+		case len(a.byName[file.Name()]) > 0:
+			err = a.fetch(ctx, file, dir)
+			r.ArchiveCopies++
+		case fallback != "":
+			err = complete(ctx, dir, store.NewArchiveDisk(fallback), []store.ArchiveFile{file})
 		}
-		err := a.fetch(ctx, file, dir)
-		if err == nil {
-			err = osfile.GiveToOwnerOf(f.DataDir, filepath.Join(dir, file.Name()))
+		if path := filepath.Join(dir, file.Name()); err == nil && !isAbsent(path) {
+			err = osfile.GiveToOwnerOf(f.DataDir, path)
 		}
 		if err != nil {
 			return copyError(err)
 		}
-		r.ArchiveCopies++
 	}
 	r.ArchiveDir = dir
-	if len(a.byName) == len(a.files) {
+	if !slices.ContainsFunc(a.files, func(file store.ArchiveFile) bool { return !isPresent(ctx, disk, file) }) {
 		f.ArchiveDir = dir
 	}
 	return nil

@@ -37,6 +37,8 @@ type RestoreFlags struct {
 	ArchiveDir  string // gets the copies of the archive files that lie beside File, or in BackupDir
 	BackupDir   string // may be empty
 	Terminal    *os.File
+	// KeepsOwnArchive puts the archive into DataDir. ArchiveDir is then only read, for files that have no copy.
+	KeepsOwnArchive bool
 	// DataKeys may be nil. If they open the backup but no node would start with them, the report says so.
 	DataKeys *secret.DataKeys
 	// Lookup is the environment, which has the keys for a backup of 8e3049b; nil for none.

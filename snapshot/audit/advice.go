@@ -20,6 +20,12 @@ func (f *Finding) advise(advice string) *Finding {
 const adviceOnQuorum = "The file may have been fetched before your witnesses (the outside parties in your policy file) cosigned it. Request it again with ?witnesses=N in the URL, where N is the number of witnesses that you require. " +
 	"If the file is older than your witnesses, verify it with the policy of that time."
 
+// adviceOnTest is for a file that a test restore claims to have signed.
+const adviceOnTest = "This file says that it comes from a test restore, whose payments are not real. Do not add its keys to your policy file. Ask the company for a file from production."
+
+// noteOnTest is for a file that a test restore has signed with a key of the policy.
+const noteOnTest = "This file comes from a TEST RESTORE, whose payments are not real. It proves nothing about production."
+
 // adviceOnOrder is for two checkpoints of which the first is the larger.
 const adviceOnOrder = "The older checkpoint goes first on the command line. If you gave the two in that order, the history was rolled back."
 
@@ -84,6 +90,9 @@ func (p *Policy) adviceOnPolicy(unknown []note.Signature) string {
 	const remedy = "Get the missing key (a line that begins with \"log\") from the company in person, add it to your policy file, and verify again. Until then the file proves nothing."
 	for _, signature := range unknown {
 		name := signature.Name
+		if isTestOrigin(name) {
+			return adviceOnTest
+		}
 		if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return log.Name() == name }) {
 			return fmt.Sprintf("Your policy has another key for %s. After a key rotation, older files, including your pin file from the last audit, need the old key, and newer ones need the new key. %s", name, remedy)
 		}

@@ -38,6 +38,8 @@ type Report struct {
 	Entry     *Proven  `json:"entry,omitempty"` // of a receipt
 	Finding   *Finding `json:"finding,omitempty"`
 
+	TestRestore bool `json:"testRestore,omitzero"` // the origin is that of a test restore
+
 	NotCovered []rules.Gap `json:"notCovered,omitempty"` // of a snapshot that is verified
 	Snapshot   *Summary    `json:"snapshot,omitempty"`
 
@@ -153,10 +155,14 @@ func (r *Report) run(steps []step) *Report {
 }
 
 func (r *Report) signers() string {
-	if len(r.Witnesses) == 0 {
-		return "signed by " + r.Origin + ", no witness"
+	signed := "signed by " + r.Origin
+	if r.TestRestore {
+		signed += " (a test restore)"
 	}
-	return "signed by " + r.Origin + ", cosigned by " + strings.Join(r.Witnesses, ", ")
+	if len(r.Witnesses) == 0 {
+		return signed + ", no witness"
+	}
+	return signed + ", cosigned by " + strings.Join(r.Witnesses, ", ")
 }
 
 // explanations say on a terminal what the checks are about.
@@ -205,6 +211,9 @@ func (r *Report) Print(out io.Writer) error {
 	}
 	if r.Finding != nil && r.Finding.Advice != "" {
 		visible.Fprintln(&text, r.Finding.Advice)
+	}
+	if r.TestRestore {
+		visible.Fprintln(&text, noteOnTest)
 	}
 	_, err := io.WriteString(out, text.String()+r.Conclusion()+"\n")
 	return err

@@ -68,6 +68,7 @@ func (p *Policy) accept(r *Report, file string, signed []byte) (ledgerchain.Chec
 	}
 	var met bool
 	r.Origin, r.Entries, r.Root = c.Origin, c.Size, c.Root.String()
+	r.TestRestore = isTestOrigin(c.Origin)
 	if r.Witnesses, met = p.cosigners(c.Note); !met {
 		return c.Checkpoint, found(ExitSignature, "no_quorum", "cosignatures that meet the quorum "+p.quorum, r.signers()).in(file).advise(adviceOnQuorum)
 	}

@@ -77,6 +77,9 @@ func (v *verification) advance(check string, entries int) *Finding {
 
 func (v *verification) checkManifest() (string, *Finding) {
 	if wrong := v.openManifest(); wrong != nil {
+		if wrong.code == ExitSignature && v.claimsTestOrigin() {
+			wrong.advise(adviceOnTest)
+		}
 		return "", wrong
 	}
 	needed := []string{balancesFile, checkpointFile, sealKeyFile}
@@ -101,6 +104,13 @@ func (v *verification) checkManifest() (string, *Finding) {
 		}
 	}
 	return fmt.Sprintf("ledger %s, %d files", v.manifest.ledgerID, len(v.manifest.files)), nil
+}
+
+// claimsTestOrigin looks at the checkpoint without verifying it, because a manifest does not name its origin.
+func (v *verification) claimsTestOrigin() bool {
+	signed, wrong := readFile(v.Dir, checkpointFile, new(bytes.Buffer))
+	origin, _, _ := bytes.Cut(signed, []byte("\n"))
+	return wrong == nil && isTestOrigin(string(origin))
 }
 
 func unlisted(path string) *Finding {

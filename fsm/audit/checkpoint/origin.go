@@ -20,6 +20,8 @@ type Beginning struct {
 	Keys Keys `cbor:"1,keyasint"`
 	// Last is the text of the last checkpoint that anybody holds; empty for that of this state.
 	Last string `cbor:"2,keyasint,omitempty"`
+	// IsTest says that the node is a test restore, which the origin then shows.
+	IsTest bool `cbor:"3,keyasint,omitempty" since:"7"`
 }
 
 // BeginOrigin lets a restored or recovered ledger sign again, under an origin that no other restore has.
@@ -45,7 +47,11 @@ func beginOrigin(ctx *fsm.Context, c Beginning) (Signer, error) {
 		return Signer{}, err
 	}
 	if !legacyOriginHasNoTag(ctx) {
-		next.Tag = next.fitTag(fmt.Sprintf("%012x", ctx.Draw(1<<48)))
+		tag := fmt.Sprintf("%012x", ctx.Draw(1<<48))
+		if c.IsTest {
+			tag = "test" + tag
+		}
+		next.Tag = next.fitTag(tag)
 	}
 	if _, err := ledger.AppendEpoch(ctx, next.Origin(), last); err != nil {
 		return Signer{}, err
