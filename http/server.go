@@ -56,6 +56,7 @@ func New(o Options) (*Server, error) {
 	s.sandbox = api.Settings(o.Services, func(v *store.View) bool { return settings.Sandbox.Of(v) })
 	chosen := api.Settings(o.Services, func(v *store.View) []string { return settings.Surfaces.Of(v) })
 	strict := api.Settings(o.Services, func(v *store.View) bool { return settings.StrictRequests.Of(v) })
+	isPublic := api.Settings(o.Services, func(v *store.View) bool { return settings.ChainIsPublic(v) })
 	takesNull := api.Settings(o.Services, legacyTakesNullAmounts)
 	ignoresUnknown := api.Settings(o.Services, legacyIgnoresUnknownFields)
 	var able []api.Surface
@@ -71,6 +72,7 @@ func New(o Options) (*Server, error) {
 		Surfaces: append(able, s.console()), Reader: o.Reader, Proposer: o.Proposer, Authorise: authoriser(o.Reader), BodyHash: o.BodyHash, From: o.Personal.From, Reason: o.Personal.Reason, Epoch: o.Epoch,
 		Proxies: api.Proxies{LastHop: o.TrustProxy}, Hosts: o.Hosts, Logger: o.Access, Observe: o.Observe, Fatal: o.Fatal, Strict: o.Strict, Legacy: o.Legacy,
 		StrictRequests: func() bool { return *strict() }, Retention: settings.RequestKeep.Of, BodyBudget: o.BodyBudget, KeyView: o.KeyView,
+		HidesIndex:             func() bool { return !*isPublic() },
 		LegacyTakesNullAmounts: func() bool { return *takesNull() },
 		LegacyIgnoresUnknown:   func() bool { return *ignoresUnknown() }, Ignored: o.Ignored,
 	})

@@ -223,6 +223,17 @@ func (c *Call) reached(index uint64) {
 	c.set(headerIndex, string(strconv.AppendUint(token, index, 10)))
 }
 
+// hasRead names the log index of a view as reached does. But the index counts the writes, so a read without a credential gets 0
+// unless the hash chain is public.
+func (c *Call) hasRead(v *store.View) {
+	hides := c.mux.options.HidesIndex
+	if c.actor.Kind == fsm.Anonymous && hides != nil && hides() {
+		c.reached(0)
+		return
+	}
+	c.reached(v.Index())
+}
+
 // SetFrom says where somebody without a session asks from, encrypted under the key
 // of the user whom the request is about. Of others nobody keeps it.
 func (c *Call) SetFrom(seal func(string) string) {

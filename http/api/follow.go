@@ -24,7 +24,7 @@ func (c *Call) Follow(s Services, limit time.Duration, done func(*store.View) bo
 	for level, over := fsm.Linearizable, false; ; level = fsm.Stale {
 		c.Insist()
 		err := s.Reader.Read(c, level, func(v *store.View) error {
-			c.reached(v.Index())
+			c.hasRead(v)
 			over = done(v) || over
 			return nil
 		})

@@ -46,7 +46,7 @@ func (c *Call) Read(read func(*store.View) error) error {
 	}
 	c.header[headerConsistency] = levelNames[level]
 	return c.mux.options.Reader.Read(c, level, func(v *store.View) error {
-		c.reached(v.Index())
+		c.hasRead(v)
 		if !c.target.Spec.Auth.Public() && !(c.target.Spec.Auth.optional && c.actor.Kind == fsm.Anonymous) {
 			if err := c.authorise(v); err != nil {
 				return err

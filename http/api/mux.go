@@ -46,6 +46,8 @@ type Options struct {
 	// remembers idempotency keys, in microseconds.
 	StrictRequests func() bool
 	Retention      func(store.Reader) int64
+	// HidesIndex reports whether a read without a credential gets no log index; nil for never.
+	HidesIndex func() bool
 	// LegacyTakesNullAmounts reports whether a null that would take all the money passes without StrictRequests.
 	// If it is nil, such a null is refused.
 	LegacyTakesNullAmounts func() bool

@@ -54,6 +54,38 @@ func TestTheLengthOfTheChainNeedsACredentialUntilItIsPublished(t *testing.T) {
 	}
 }
 
+func TestAStrangerReadsNoPositionOfTheLogUntilTheChainIsPublished(t *testing.T) {
+	t.Parallel()
+	l := newPaidLedger(t, "")
+	isHidden := func(path, token string) bool {
+		t.Helper()
+		request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, l.node.URL()+path, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if token != "" {
+			request.Header.Set("Authorization", "Bearer "+token)
+		}
+		response, _, err := apiSend(request, "")
+		if err != nil {
+			t.Fatal(err)
+		}
+		return response.Header.Get("Coffer-Index") == "1:0"
+	}
+	for _, path := range []string{"/ledger/v1/health", "/ledger/v1/checkpoint", "/api/qpaynet/health", "/console/sign-in"} {
+		if !isHidden(path, "") {
+			t.Errorf("%s tells a stranger how many writes there were", path)
+		}
+	}
+	if isHidden("/api/qpaynet/wallets", l.eve.token) {
+		t.Error("a customer gets no index for a session read")
+	}
+	l.publishChain()
+	if isHidden("/ledger/v1/health", "") {
+		t.Error("the index stays hidden although the chain is public")
+	}
+}
+
 func TestHealthRoutesAnswerStrangersWithoutCounts(t *testing.T) {
 	t.Parallel()
 	l := newPaidLedger(t, "")
