@@ -37,6 +37,9 @@ func lists(plan UpgradePlan, words string) bool {
 	return slices.ContainsFunc(plan.Checks, func(c SafetyCheck) bool { return strings.Contains(c.Text, words) })
 }
 
+// newChecks is how many checks no installation has before version 7.
+const newChecks = 18
+
 func TestAnInstallationOfTheFirstVersionWaitsForEveryCheck(t *testing.T) {
 	const guards, switches, defaults = 25, 11, 6
 	for version := uint32(fsm.FirstVersion); version < fsm.NewestVersion; version++ {
@@ -47,21 +50,23 @@ func TestAnInstallationOfTheFirstVersionWaitsForEveryCheck(t *testing.T) {
 		}
 		plan := planOf(b)
 		b.Equal([]uint32{plan.InForce, plan.Newest}, []uint32{version, fsm.NewestVersion})
-		b.Equal(len(plan.Checks), guards+switches+defaults)
+		b.Equal(len(plan.Checks), guards+switches+defaults+newChecks)
 	}
 }
 
 func TestOnlyTheChecksThatAreOffAreListed(t *testing.T) {
 	b := beganAt(t, 6)
 	goLive(b)
-	b.Equal(planOf(b).Checks, []SafetyCheck{})
+	ofAll := planOf(b).Checks
+	b.Equal(len(ofAll), newChecks)
 	b.Set(settings.LegacyGuardLevel.Name, "5")
-	b.Equal(len(planOf(b).Checks), 12)
+	b.Equal(len(planOf(b).Checks), newChecks+12)
 	b.Set(settings.LegacyGuardLevel.Name, "4")
-	b.Equal(len(planOf(b).Checks), 25)
+	b.Equal(len(planOf(b).Checks), newChecks+25)
 	b.Set(settings.LegacyGuardLevel.Name, "6")
 	b.Set(settings.LegacyQashCheckEntries.Name, "0")
-	b.Equal(planOf(b).Checks, []SafetyCheck{{API: identity.Qash, Text: "A manual entry for a partner is refused if a recent bank statement has booked the same amount."}})
+	further := slices.DeleteFunc(planOf(b).Checks, func(c SafetyCheck) bool { return slices.Contains(ofAll, c) })
+	b.Equal(further, []SafetyCheck{{API: identity.Qash, Text: "A manual entry for a partner is refused if a recent bank statement has booked the same amount."}})
 }
 
 func TestTheChecksOfAnAPIThatIsNotServedAreLeftOut(t *testing.T) {
@@ -135,7 +140,7 @@ func TestStatusIsNotWellWhileChecksWait(t *testing.T) {
 		Well, Tolerated bool
 		Upgrade         string
 	}
-	const waits = "The upgrade is not finalized, which leaves 12 safety checks off"
+	const waits = "The upgrade is not finalized, which leaves 30 safety checks off"
 	backups := []Finding{{Name: "backups"}}
 	for name, c := range map[string]struct {
 		version uint32
@@ -145,12 +150,12 @@ func TestStatusIsNotWellWhileChecksWait(t *testing.T) {
 	}{
 		"finalized":                {version: 7, want: verdict{Well: true}},
 		"finalized with a problem": {version: 7, others: backups},
-		"no check waits":           {version: 6, want: verdict{Well: true}},
+		"only new checks wait":     {version: 6, want: verdict{Tolerated: true, Upgrade: strings.Replace(waits, "30", "18", 1)}},
 		"checks wait":              {version: 6, level: "5", want: verdict{Tolerated: true, Upgrade: waits}},
 		"and there is a problem":   {version: 6, level: "5", others: backups, want: verdict{Upgrade: waits}},
-		"at the lowest level":      {version: 6, level: "4", others: backups, want: verdict{Tolerated: true, Upgrade: strings.Replace(waits, "12", "25", 1)}},
+		"at the lowest level":      {version: 6, level: "4", others: backups, want: verdict{Tolerated: true, Upgrade: strings.Replace(waits, "30", "43", 1)}},
 		"at a removed node":        {version: 6, level: "5", others: []Finding{{Name: RemovedFinding}}},
-		"not served":               {version: 5, want: verdict{Upgrade: "This node serves nothing until the upgrade is finalized, which also switches on 12 safety checks"}},
+		"not served":               {version: 5, want: verdict{Upgrade: "This node serves nothing until the upgrade is finalized, which also switches on 30 safety checks"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := bank.New(t, fsmtest.Options{Version: c.version})

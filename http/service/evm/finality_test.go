@@ -58,7 +58,7 @@ func TestConfirmationsServeANodeWithoutTheTag(t *testing.T) {
 		t.Run(client, func(t *testing.T) {
 			inShop(t, func(s *shop) {
 				id := s.deposit("5")
-				s.chain.Mine(30)
+				s.chain.Mine(94)
 				s.work(0)
 				s.shows(id, hotwallet.Pending, "")
 				s.chain.Mine(1)

@@ -33,7 +33,7 @@ func TestWithoutTheTagBNBSmartChainNeedsFifteenTurns(t *testing.T) {
 	for _, c := range []struct {
 		chainID       uint64
 		confirmations int
-	}{{56, 240}, {97, 240}, {137, 128}, {1, 32}} {
+	}{{56, 240}, {97, 240}, {137, 128}, {1, 96}, {10, 32}} {
 		t.Run(fmt.Sprint("chain ", c.chainID), func(t *testing.T) {
 			inShopAt(t, fsm.NewestVersion, func(s *shop) {
 				s.becomesFinalAt(s.deposit("5"), c.confirmations)
