@@ -132,7 +132,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: WebhookStopped, Page: "build/events.md#when-its-key-is-revoked",
 		Meaning: "A webhook has stopped, because the key or the person that it belongs to has lost access. Its events wait.",
-		Remedy:  "Find out whether the receiver should still get events. For a ledger, see its host with `coffer ledger webhook list LEDGER`, then run `coffer ledger webhook hand-over LEDGER ID --key KEY` or `coffer ledger webhook remove LEDGER ID`. For a payment API, ask the customer to set the webhook's URL again, or to remove the webhook.",
+		Remedy:  "Find out whether the receiver should still get events. For a ledger, see its host with `coffer ledger webhook list LEDGER`, then run `coffer ledger webhook hand-over LEDGER ID --key KEY`. To end it instead, run `coffer ledger webhook remove LEDGER ID`. For a payment API, ask the customer to set the webhook's URL again, or to remove the webhook.",
 	}, {
 		Name: RecallWaits, Page: "back-office/unmatched-lines.md#recalls",
 		Meaning: "The bank has recalled (taken back) an incoming payment, or a debit looks like such a recall, and it is not booked yet. Until it is, the amount may be blocked on the customer's account.",
