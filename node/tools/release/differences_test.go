@@ -73,4 +73,8 @@ var apiDifferences = []difference{
 		`GET \S*/health: response-property-became-optional: .*(wallets|rankedUsers|height)`,
 		"in production, these counts need a token unless the operator publishes the chain",
 	},
+	{
+		`^POST webhook:(account|hold)\.\w+: request-property-enum-value-added: added the new .(account|hold)\.erased. enum value`,
+		"the events of one subject share a schema, and an application must learn that it is to delete erased texts",
+	},
 }
