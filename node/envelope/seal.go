@@ -63,7 +63,7 @@ func (s Seal) recipients() ([]age.Recipient, error) {
 	if len(s.Recipients) == 0 {
 		return []age.Recipient{dataKeyRecipient{s.Given, s.DataKey}}, nil
 	}
-	parsed, err := age.ParseRecipients(strings.NewReader(strings.Join(s.Recipients, "\n")))
+	parsed, err := age.ParseRecipients(strings.NewReader(strings.Join(s.Recipients, "\n"))) //nolint:staticcheck // The classic keys of age stay valid as recipients.
 	if err != nil {
 		return nil, ErrRecipient // The cause may quote a secret key that was given by mistake.
 	}
