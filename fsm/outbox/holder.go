@@ -35,7 +35,9 @@ func OfTenant(r store.Reader, tenant string) (all []Subscription) {
 
 // HandOver makes a key the holder of an endpoint. Its caller has checked that the key may read the endpoint's events.
 func HandOver(ctx *fsm.Context, s Subscription, key store.ID) (Subscription, error) {
-	s.Holder, s.HolderLeft, s.HolderRole = key, false, ""
+	s.Holder = key
+	s.HolderLeft = false
+	s.HolderRole = ""
 	subscriptions.Put(ctx, s)
 	return s, EndpointChanged.Fire(ctx, &s)
 }

@@ -84,7 +84,8 @@ func (d *Door) ProveAddress(c *api.Call, token string) (in identity.Verification
 	if err != nil {
 		return in, err
 	}
-	if in.Until = readToken(hashes, identity.VerifyAddress, a.user, 0, token); in.Until == 0 {
+	in.Until = readToken(hashes, identity.VerifyAddress, a.user, 0, token)
+	if in.Until == 0 {
 		return in, d.failToken(c, &a, "email.verify.failed")
 	}
 	return in, nil

@@ -99,7 +99,8 @@ func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
 	}
 	if c.Email == "" {
 		c.Key.Scopes = []string{Scope}
-		if done.Key, err = identity.AddKey(ctx, c.Key, identity.Key{Tenant: string(c.Customer), Exposure: exposure(ctx)}); err != nil {
+		done.Key, err = identity.AddKey(ctx, c.Key, identity.Key{Tenant: string(c.Customer), Exposure: exposure(ctx)})
+		if err != nil {
 			return Granted{}, ErrFull
 		}
 		g.Holder, g.ID = done.Key.ID, grantID(done.Key.ID, c.Key.Prefix)

@@ -35,7 +35,9 @@ func replaceKey(ctx *fsm.Context, c identity.NewKey) (Granted, error) {
 	old := store.PairOf(store.ID(ctx.Actor.ID), store.ID(ctx.Actor.Tenant))
 	g, _ := grants.Get(ctx, old)
 	grants.Delete(ctx, old)
-	g.Holder, g.ID, g.CreatedAt = made.ID, grantID(made.ID, c.Prefix), ctx.Now
+	g.Holder = made.ID
+	g.ID = grantID(made.ID, c.Prefix)
+	g.CreatedAt = ctx.Now
 	grants.Put(ctx, g)
 	return Granted{Grant: g, Key: made}, nil
 }
